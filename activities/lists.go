@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // ListRequest asks for a new version of a district's list.
@@ -44,7 +45,7 @@ func (a *Activities) NumberList(ctx context.Context, req ListRequest) (number Li
 	}
 
 	list, err := a.Lists.List(ctx, owner, "")
-	number.Gone = procedure.Filter(req.Changed, func(no string) bool {
+	number.Gone = slicex.Filter(req.Changed, func(no string) bool {
 		return !slices.ContainsFunc(list.Items, func(item procedure.ListItem) bool { return item.No == no })
 	})
 	return number, err

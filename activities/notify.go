@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Outbox is the table of messages and deliveries.
@@ -47,7 +48,7 @@ const (
 func (p *Notifier) newTick() notify.Tick {
 	now := p.Now()
 	t := notify.Tick{Engine: now, Case: p.Clock().Case(now)}
-	t.Channels = procedure.Filter(notify.ExternalChannels(), func(c notify.Channel) bool { return p.Senders[c] != nil })
+	t.Channels = slicex.Filter(notify.ExternalChannels(), func(c notify.Channel) bool { return p.Senders[c] != nil })
 	return t
 }
 
@@ -196,7 +197,7 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	if channel == notify.Webhook || channel == notify.Mail {
 		sort.SliceStable(list, func(i, j int) bool { return list[i].Kind.Urgent() && !list[j].Kind.Urgent() })
 	}
-	parcels := procedure.Map(list, p.newParcel)
+	parcels := slicex.Map(list, p.newParcel)
 	sender := p.senderOf(list[0])
 	switch channel {
 	case notify.Webhook:

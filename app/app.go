@@ -26,6 +26,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/jobs"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server"
 	"gongzhi/store"
 	"gongzhi/store/stores"
@@ -238,7 +239,7 @@ func (a *App) startServer(ctx context.Context, cfg config.Config, s *stores.Stor
 // openStore opens the database and sets a.Store. It stores the released calendars, loads the definitions that districts have
 // published, and brings the index of forms, the registers and the lateness of open cases up to date.
 func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, error) {
-	names := procedure.Index(a.kinds.all(), func(c procedure.Procedure) (procedure.Kind, string) { return c.Kind, c.Name })
+	names := slicex.Index(a.kinds.all(), func(c procedure.Procedure) (procedure.Kind, string) { return c.Kind, c.Name })
 	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
 		Catalog: a.kinds.all(), KeepAudit: cfg.AuditRetention()})
 	if _, worded := errors.AsType[*procedure.Error](err); err != nil && !worded && strings.HasPrefix(cfg.DatabaseURL, "postgres") {

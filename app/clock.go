@@ -10,6 +10,7 @@ import (
 	"gongzhi/app/installation/config"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/stores"
 )
 
@@ -115,7 +116,7 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	if err != nil {
 		return err
 	}
-	numbers := procedure.Map(open, func(c record.Case) string { return c.Number })
+	numbers := slicex.Map(open, func(c record.Case) string { return c.Number })
 	return k.signal(ctx, numbers, procedure.ClockSignal, next)
 }
 

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/module"
 )
@@ -44,7 +45,7 @@ func (c *services) addFeatures(list []feature) error {
 
 // feature returns the module of a feature, or the zero Module if the program lacks it.
 func (c *services) feature(name string) module.Module {
-	return procedure.First(c.features, func(m module.Module) bool { return m.Name == name })
+	return slicex.First(c.features, func(m module.Module) bool { return m.Name == name })
 }
 
 // catalog returns the procedures. Those of a missing feature are retired: their cases can be read, and no new one is filed.

@@ -16,7 +16,7 @@ import (
 	"gongzhi/internal/engine"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/module"
 	"gongzhi/workflows/recovery"
 )
@@ -86,5 +86,5 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	acts := append(a.caseActivities(built), built.housekeepingActivities(eng), built.batchActivities())
 	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.newSweep(built).Detectors,
 		Duties: built.cases.NextDuties, Remind: built.remindInApp, Recovery: built.repairer.Recovery,
-		Jobs: procedure.FlatMap(built.modules, func(m module.Module) []jobs.Job { return m.Jobs })}, nil
+		Jobs: slicex.FlatMap(built.modules, func(m module.Module) []jobs.Job { return m.Jobs })}, nil
 }

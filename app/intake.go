@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/stores"
 )
 
@@ -64,7 +65,7 @@ func (r intakeReader) CommunitiesOf(ctx context.Context, street string) ([]strin
 // communitiesOf returns the codes of the enabled communities of a street, or of the street into which it was merged.
 func communitiesOf(all []record.Unit, street string) []string {
 	street = record.TreeOf(all).Successors([]string{street})[0]
-	return procedure.FilterMap(all, func(u record.Unit) (string, bool) {
+	return slicex.FilterMap(all, func(u record.Unit) (string, bool) {
 		return u.Code, !u.Disabled && u.Level == procedure.Community && u.Parent == street
 	})
 }
@@ -72,7 +73,7 @@ func communitiesOf(all []record.Unit, street string) []string {
 // MergedInto returns the codes of the units that were merged into unit.
 func (r *intakeReader) MergedInto(ctx context.Context, unit string) ([]string, error) {
 	all, err := r.Units(ctx)
-	codes := procedure.FilterMap(all, func(u record.Unit) (string, bool) { return u.Code, unit != "" && u.MergedInto == unit })
+	codes := slicex.FilterMap(all, func(u record.Unit) (string, bool) { return u.Code, unit != "" && u.MergedInto == unit })
 	return codes, err
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/stores"
 	"gongzhi/workflows"
 	"gongzhi/workflows/caserun"
@@ -46,7 +47,7 @@ func (k procedureSet) findStage(kind procedure.Kind, name string) (procedure.Sta
 
 // find returns the procedure of a kind, or the zero value if there is none.
 func (k procedureSet) find(kind procedure.Kind) procedure.Procedure {
-	return procedure.First(k.all(), func(p procedure.Procedure) bool { return p.Kind == kind })
+	return slicex.First(k.all(), func(p procedure.Procedure) bool { return p.Kind == kind })
 }
 
 // intakes returns the intake of each built-in and added procedure by kind. The built-in intakes read their data through r.

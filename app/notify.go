@@ -17,7 +17,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/workplace"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/notifyapi"
 	"gongzhi/store/stores"
 )
@@ -51,7 +51,7 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
-	n.Channels = procedure.Filter(notify.ExternalChannels(), func(c notify.Channel) bool { return senders[c] != nil })
+	n.Channels = slicex.Filter(notify.ExternalChannels(), func(c notify.Channel) bool { return senders[c] != nil })
 	if robots := senders[notify.Webhook]; robots != nil {
 		n.Robot = func(ctx context.Context, p notify.Parcel) error {
 			err := activities.SendToRobot(ctx, s, robots, []notify.Parcel{p}, time.Now)[0]

@@ -9,7 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // digestDay is the last day whose digests this process has queued. The database prevents duplicates from several processes.
@@ -77,7 +77,7 @@ func (c *services) queueDutyMessages(ctx context.Context, duties []awaited.Duty)
 		return err
 	}
 	now := c.caseClock.Now()
-	messages := procedure.FlatMap(duties, func(d awaited.Duty) []notify.Message { return notify.DutyMessages(d, cal, now) })
+	messages := slicex.FlatMap(duties, func(d awaited.Duty) []notify.Message { return notify.DutyMessages(d, cal, now) })
 	return c.store.QueueMessages(ctx, messages)
 }
 

@@ -3,6 +3,8 @@ package procedure
 import (
 	"slices"
 	"strings"
+
+	"gongzhi/procedure/slicex"
 )
 
 // Addressee restricts to whom an answer may assign a case: the holder of a post in a unit at one of the given levels.
@@ -26,7 +28,7 @@ func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	case h.Role != a.Role:
 		return Errorf(Invalid, "target.post", "只能交给%s，%s不是。", a.Role.Title(), h.Title())
 	case len(a.Levels) > 0 && !slices.Contains(a.Levels, level):
-		titles := Map(a.Levels, Level.Title)
+		titles := slicex.Map(a.Levels, Level.Title)
 		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。", strings.Join(titles, "、"), h.UnitName, level.Title())
 	}
 	return nil
@@ -47,5 +49,5 @@ func (a Addressee) checkFurtherAssignees(first Holder, more []Holder) *Error {
 
 // Titles returns the display names of some holders as one text.
 func Titles(holders []Holder) string {
-	return strings.Join(Map(holders, Holder.Title), "、")
+	return strings.Join(slicex.Map(holders, Holder.Title), "、")
 }

@@ -1,6 +1,10 @@
 package procedure
 
-import "slices"
+import (
+	"slices"
+
+	"gongzhi/procedure/slicex"
+)
 
 // Amendment says when a stage that changes an established fact (变更) can be opened, and by whom. The stage's Writes and Asks are
 // the fields that it changes. Such a stage has EditsForm, Optional and Binding set, and offers AmendmentOptions.
@@ -68,7 +72,7 @@ func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 		seat.Role = role
 	}
 	if role != seat.Role && !role.StandsInFor(seat.Role) {
-		if office, found := Find(s.Amends.Also, func(also Seat) bool { return role.StandsInFor(also.Role) }); found {
+		if office, found := slicex.Find(s.Amends.Also, func(also Seat) bool { return role.StandsInFor(also.Role) }); found {
 			return office
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 )
 
 // Cleanup lists the compensations for a case that ends early. It is data, not workflow code, so that it can also be run for a case
@@ -29,7 +30,7 @@ func (u Cleanup) Run(c Cleaner, why string) {
 		c.VoidPoll()
 	}
 	if u.List {
-		changes := Map(c.ListedItems(), func(item ListItem) ListChange { return ListChange{Op: "remove", Item: item} })
+		changes := slicex.Map(c.ListedItems(), func(item ListItem) ListChange { return ListChange{Op: "remove", Item: item} })
 		if len(changes) > 0 {
 			c.PublishList(why, changes)
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 )
 
 // A correction (更正) replaces values that a filing or an answer has entered by mistake. The server assesses what follows from it, and
@@ -208,7 +209,7 @@ func (p Procedure) confirmation() Stage {
 			{Answer: Object, Label: "不予更正", Said: "不予更正", Effect: Stop, Opinion: true, After: "内容不改，办件照原样办理"},
 		},
 	}
-	stage.Excludes = FlatMap(p.Stages, func(s Stage) []PartyKind { return s.Excludes })
+	stage.Excludes = slicex.FlatMap(p.Stages, func(s Stage) []PartyKind { return s.Excludes })
 	slices.Sort(stage.Excludes)
 	stage.Excludes = slices.Compact(stage.Excludes)
 	return stage

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gongzhi/procedure/slicex"
 )
 
 // WithValues returns the form with some fields replaced by values, a JSON object in which null clears a field. A Table keeps the
@@ -89,7 +91,7 @@ func (r CorrectionRules) mapNames(tree any, path string, change func(string) str
 			return change(v)
 		}
 	case []any:
-		return Map(v, func(row any) any { return r.mapNames(row, path, change) })
+		return slicex.Map(v, func(row any) any { return r.mapNames(row, path, change) })
 	case map[string]any:
 		object := map[string]any{}
 		for name, member := range v {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 )
 
 func correctableProcedure() Procedure {
@@ -72,7 +73,7 @@ func TestDescribeChanges(t *testing.T) {
 	require.Equal(t, []string{
 		"日期：2026年11月2日 → 2026年11月20日", "金额：7.00 元 → 7,000.00 元", "方式：（没有填） → 纸质", "紧急：（没有填） → 是",
 		"得票 · 甲 · 票数：7 → 70", "社区：A → B",
-	}, Map(changes, func(c ChangedValue) string { return c.Title + "：" + c.Was + " → " + c.Now }))
+	}, slicex.Map(changes, func(c ChangedValue) string { return c.Title + "：" + c.Was + " → " + c.Now }))
 }
 
 func TestListDifferences(t *testing.T) {

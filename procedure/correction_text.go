@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -105,7 +106,7 @@ func (w valueWriter) text(f formField, path string, value any) string {
 		}
 		return cmp.Or(v, notFilled)
 	case []any:
-		return cmp.Or(strings.Join(Map(v, func(row any) string { return w.text(f.item(), path, row) }), "、"), notFilled)
+		return cmp.Or(strings.Join(slicex.Map(v, func(row any) string { return w.text(f.item(), path, row) }), "、"), notFilled)
 	case map[string]any:
 		var parts []string
 		for _, name := range slices.Sorted(maps.Keys(v)) {

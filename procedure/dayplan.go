@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -66,7 +67,7 @@ func BasisOf(s rules.Source) Basis {
 
 // Step finds a step by its key.
 func (p DayPlan) Step(key string) (DayStep, bool) {
-	return Find(p.Steps, func(s DayStep) bool { return s.Key == key })
+	return slicex.Find(p.Steps, func(s DayStep) bool { return s.Key == key })
 }
 
 // DayMove is a step whose day differs between two plans.

@@ -26,5 +26,5 @@
 // # Packages below this folder
 //
 // Package catalog lists all procedures. Package flow has those that are defined as data. Packages blocks and graph
-// build notices and flowcharts. Each other folder is a built-in procedure.
+// build notices and flowcharts, and slicex has general functions on lists. Each other folder is a built-in procedure.
 package procedure

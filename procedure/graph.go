@@ -3,6 +3,8 @@ package procedure
 import (
 	"slices"
 	"strings"
+
+	"gongzhi/procedure/slicex"
 )
 
 // Graph is the flowchart of a procedure (流程图). It only describes the order, which the workflow defines; the simulator checks that
@@ -161,7 +163,7 @@ func (g *Graph) StepsOfWait(what string) (steps []*GraphStep) {
 
 // PhaseNames returns the names of the phases, in order.
 func (g *Graph) PhaseNames() []string {
-	return Map(g.Phases, func(p GraphPhase) string { return p.Name })
+	return slicex.Map(g.Phases, func(p GraphPhase) string { return p.Name })
 }
 
 // Following returns the steps to which an answer to a stage usually leads. A step that some cases skip is followed by the steps

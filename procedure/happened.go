@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 )
 
 // Happened says that a step was taken on an earlier day than its answer was typed. Event.At stays the time of typing.
@@ -64,7 +65,7 @@ func (o CorrectedOpinion) Redate(e Event) Event {
 
 // DecidedAtMeeting returns a copy of the answers of a stage that records a meeting. All but a return may name its day.
 func DecidedAtMeeting(options ...Option) []Option {
-	return Map(options, func(o Option) Option {
+	return slicex.Map(options, func(o Option) Option {
 		o.OffPlatform = o.Effect != Back
 		return o
 	})

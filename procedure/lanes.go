@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+
+	"gongzhi/procedure/slicex"
 )
 
 // Stages in parallel lanes answer at the same time, so each answer changes only a Part of the form. A stage that is done for each unit
@@ -107,7 +109,7 @@ func putRows(form jsonObject, table string, rows []jsonObject) {
 }
 
 // SetsOf returns the unit and the period of each row of a Table's value.
-func SetsOf(table json.RawMessage) []Set { return Map(selectRows(table, Set{}.Covers), setOf) }
+func SetsOf(table json.RawMessage) []Set { return slicex.Map(selectRows(table, Set{}.Covers), setOf) }
 
 // RowsOf returns a Table's value with only the rows of some sets.
 func RowsOf(table json.RawMessage, sets []Set) json.RawMessage {

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"gongzhi/procedure/slicex"
 )
 
 // Objections to a notice on display (公示异议). The record has their numbers and results. Who objected, and what was written, stays
@@ -101,7 +103,7 @@ func describeObjection(e Event, p Objected) string {
 }
 
 func describeReply(e Event, p Replied) string {
-	return actorPrefix(e) + "答复第 " + strings.Join(Map(p.Nos, strconv.Itoa), "、") + " 条异议：" + p.Result() + "。"
+	return actorPrefix(e) + "答复第 " + strings.Join(slicex.Map(p.Nos, strconv.Itoa), "、") + " 条异议：" + p.Result() + "。"
 }
 
 // Result returns in Chinese whether the objections were upheld.

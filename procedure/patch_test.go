@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure/slicex"
 )
 
 func patchOf(before, after string) Patch { return NewPatch([]byte(before), []byte(after)) }
@@ -40,7 +42,7 @@ func TestPatch_Edits(t *testing.T) {
 	p := patchOf(`{"same":0,"l":["甲"],"r":[{"name":"甲","n":1},{"name":"乙","n":7}]}`, `{"l":["甲","乙"],"r":[{"name":"甲","n":1},{"name":"乙","n":70}]}`)
 	require.Equal(t, []string{"l", "r"}, p.Members())
 	edits := p.Edits()
-	require.Equal(t, []string{"l", "r.1.n"}, Map(edits, func(e Edit) string { return strings.Join(e.Path, ".") }))
+	require.Equal(t, []string{"l", "r.1.n"}, slicex.Map(edits, func(e Edit) string { return strings.Join(e.Path, ".") }))
 	require.True(t, edits[1].AppliesTo([]byte(`{"r":[{"name":"乙","n":7}]}`)))
 	require.False(t, edits[1].AppliesTo([]byte(`{"r":[{"name":"乙","n":8}]}`)))
 	require.False(t, edits[1].AppliesTo([]byte(`{}`)))

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"gongzhi/procedure/slicex"
 )
 
 // Kind names a procedure in code, in the API and in workflow type names.
@@ -251,7 +253,7 @@ func (p Procedure) Stage(name string) (Stage, bool) {
 	if name == ConfirmationStage {
 		return p.confirmation(), true
 	}
-	return Find(p.Stages, func(s Stage) bool { return s.Name == name })
+	return slicex.Find(p.Stages, func(s Stage) bool { return s.Name == name })
 }
 
 // Segments returns the parts of the stage bar, in order: the phases of the graph. A definition's graph also has phases

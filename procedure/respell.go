@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"gongzhi/procedure/slicex"
 )
 
 // candidateNames is the path at which the form of a paper ballot has the names of its candidates.
@@ -55,7 +57,7 @@ func mapTexts(tree any, change func(string) string) any {
 	case string:
 		return change(v)
 	case []any:
-		return Map(v, func(row any) any { return mapTexts(row, change) })
+		return slicex.Map(v, func(row any) any { return mapTexts(row, change) })
 	case map[string]any:
 		object := map[string]any{}
 		for name, member := range v {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure/slicex"
 )
 
 // formLog is the log of a case whose events carry forms.
@@ -29,7 +31,7 @@ func filedLog(form string) formLog {
 }
 
 func fieldsOf(events []Event) []string {
-	return Map(events, func(e Event) string { return string(e.Fields) })
+	return slicex.Map(events, func(e Event) string { return string(e.Fields) })
 }
 
 func TestRestate_CorrectsTheFormsSinceTheSlip(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -347,7 +348,7 @@ func (s Stage) WithReason(answer Answer, label string) Stage {
 
 // Option finds an answer among those open to the stage.
 func (s Stage) Option(a Answer) (Option, bool) {
-	return Find(s.Options, func(o Option) bool { return o.Answer == a })
+	return slicex.Find(s.Options, func(o Option) bool { return o.Answer == a })
 }
 
 // HasLegalDay reports whether the deadline of a task with this basis has another source than the platform's own default.

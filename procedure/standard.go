@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -64,7 +65,7 @@ func DescribeChanges(changes []AmountChange) string {
 	if len(changes) == 0 {
 		return "本件现在的金额不变"
 	}
-	return strings.Join(Map(changes, func(c AmountChange) string {
+	return strings.Join(slicex.Map(changes, func(c AmountChange) string {
 		return c.Title + "由 " + rules.Yuan(c.Was) + " 元调整为 " + rules.Yuan(c.Is) + " 元"
 	}), "，")
 }

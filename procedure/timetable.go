@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -53,7 +54,7 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 		t.Err = err
 		return from
 	}
-	step.Who = Map(holders, func(h Holder) string { return h.UnitName })
+	step.Who = slicex.Map(holders, func(h Holder) string { return h.UnitName })
 	t.Plan = append(t.Plan, step)
 	return end
 }

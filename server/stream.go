@@ -19,6 +19,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -69,7 +70,7 @@ func groupByCase(changes []record.Change) []StreamChange {
 }
 
 func caseNumbers(changes []StreamChange) []string {
-	return procedure.Map(changes, func(c StreamChange) string { return c.Case })
+	return slicex.Map(changes, func(c StreamChange) string { return c.Case })
 }
 
 // stream sends live updates as server-sent events, starting after Last-Event-ID if the client gives one.

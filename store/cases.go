@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/visibility"
 )
@@ -219,7 +220,7 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 // EventsOfTypes is Events for the events of some types up to a sequence number.
 func (r *Reader) EventsOfTypes(ctx context.Context, number string, upTo int64, types []procedure.EventType) ([]procedure.Event, error) {
 	if past, is := procedure.PastOf(ctx, number); is {
-		return procedure.Filter(past.Events, func(e procedure.Event) bool { return e.Seq <= upTo && slices.Contains(types, e.Type) }), nil
+		return slicex.Filter(past.Events, func(e procedure.Event) bool { return e.Seq <= upTo && slices.Contains(types, e.Type) }), nil
 	}
 	return r.readEvents(ctx, number, "seq <= ? AND type IN ? ORDER BY seq", upTo, types)
 }
@@ -260,7 +261,7 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.SQL(), c.Args()...).Pluck("number", &found).Error; err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}
-	return procedure.Index(found, func(number string) (string, bool) { return number, true }), nil
+	return slicex.Index(found, func(number string) (string, bool) { return number, true }), nil
 }
 
 // stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite reads all open rows.

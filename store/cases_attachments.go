@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -114,7 +115,7 @@ func (r *Reader) Attachments(ctx context.Context, ids []string) ([]record.Attach
 	if err := r.db.Read(ctx).Where("id IN ?", ids).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read attachments: %w", err)
 	}
-	found := procedure.Index(rows, func(row attachmentRow) (string, attachmentRow) { return row.ID, row })
+	found := slicex.Index(rows, func(row attachmentRow) (string, attachmentRow) { return row.ID, row })
 	list := make([]record.Attachment, 0, len(rows))
 	for _, id := range ids {
 		if row, ok := found[id]; ok {

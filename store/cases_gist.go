@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -22,7 +23,7 @@ func (r *Reader) isBuiltIn(kind procedure.Kind) bool {
 
 // fillGists sets Task.Gist.
 func (r *Reader) fillGists(ctx context.Context, tasks []record.Task) error {
-	kinds := procedure.Index(tasks, func(t record.Task) (string, procedure.Kind) { return t.Case, t.Kind })
+	kinds := slicex.Index(tasks, func(t record.Task) (string, procedure.Kind) { return t.Case, t.Kind })
 	gists, err := r.readGists(r.db.Read(ctx), kinds)
 	for i := range tasks {
 		tasks[i].Gist = gists[tasks[i].Case]
@@ -69,7 +70,7 @@ func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, e
 	if err := db.Fresh(tx).Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
 		return nil, fmt.Errorf("read the filed forms: %w", err)
 	}
-	forms := procedure.Index(filings, func(row filingRow) (string, json.RawMessage) { return row.CaseNumber, json.RawMessage(row.Form) })
+	forms := slicex.Index(filings, func(row filingRow) (string, json.RawMessage) { return row.CaseNumber, json.RawMessage(row.Form) })
 	for _, c := range list {
 		corrected, err := readCorrectedForm(db.Fresh(tx), c)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -79,7 +80,7 @@ func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk
 	for _, t := range tasks {
 		tasksOf[t.Case] = append(tasksOf[t.Case], t)
 	}
-	return procedure.FilterMap(numbers, func(number string) (record.Desk, bool) {
+	return slicex.FilterMap(numbers, func(number string) (record.Desk, bool) {
 		kase, exists := cases[number]
 		return record.Desk{Case: kase, Tasks: tasksOf[number]}, exists
 	}), nil

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/visibility"
 )
@@ -243,7 +244,7 @@ func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]pr
 	if err != nil {
 		return nil, fmt.Errorf("read kinds: %w", err)
 	}
-	return procedure.Index(rows, func(row caseRow) (string, procedure.Kind) { return row.Number, procedure.Kind(row.Kind) }), nil
+	return slicex.Index(rows, func(row caseRow) (string, procedure.Kind) { return row.Number, procedure.Kind(row.Kind) }), nil
 }
 
 // NextDue returns the earliest deadline of an open task, or end of an open wait, after a moment of case time; false if there is none.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // formTerms is what a form can be found by.
@@ -35,7 +36,7 @@ func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	for field := range private {
 		delete(filled, field)
 	}
-	terms := formTerms{widgets: ui.Widgets, withheld: procedure.Map(p.Withheld.Names, procedure.RollNames.Path)}
+	terms := formTerms{widgets: ui.Widgets, withheld: slicex.Map(p.Withheld.Names, procedure.RollNames.Path)}
 	terms.add(schema, "", filled)
 	return terms
 }

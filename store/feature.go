@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 	"gongzhi/store/visibility"
@@ -53,7 +53,7 @@ func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[strin
 		return nil, fmt.Errorf("read cases by number: %w", err)
 	}
 	list, err := r.decodeCases(ctx, rows)
-	return procedure.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
+	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
 
 // Vault returns the vault that encrypts single values. It is nil before Unlock.

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/visibility"
 )
@@ -170,7 +171,7 @@ func (r *Reader) describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicato
 		return items, hideConfinedTitles(tx, s, items)
 	}
 	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
-	tasks := procedure.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
+	tasks := slicex.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
 	for i, id := range ids {
 		t := tasks[id]
 		note := cmp.Or(items[i].Note, t.Label)

@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/domain/personal"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/rolls"
 )
 
@@ -50,7 +50,7 @@ func (s *Store) RegisterPersonal(feature string, p Personal) {
 func (r *personalRegistry) hooks() []Personal {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return procedure.Map(slices.Sorted(maps.Keys(r.all)), func(name string) Personal { return r.all[name] })
+	return slicex.Map(slices.Sorted(maps.Keys(r.all)), func(name string) Personal { return r.all[name] })
 }
 
 // withRolls returns the hooks of the features that have rolls, which are those that set SealFormer.

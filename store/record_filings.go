@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -44,7 +45,7 @@ func ReadCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
 	if err := tx.Select("case_number", "uid").Where("case_number IN ?", numbers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the random ids of cases: %w", err)
 	}
-	return procedure.Index(rows, func(row filingRow) (string, string) { return row.CaseNumber, row.UID }), nil
+	return slicex.Index(rows, func(row filingRow) (string, string) { return row.CaseNumber, row.UID }), nil
 }
 
 // CaseFiling returns the current form of a case, with all its versions if it was corrected (补正). The first version is stored as it was

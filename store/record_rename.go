@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // noticeWithCurrentUnitNames returns n's body and facts for storing, with the present names of units renamed or merged since the case
@@ -78,7 +79,7 @@ func collectStrings(v any) []string {
 	case map[string]any:
 		return collectStrings(slices.Collect(maps.Values(v)))
 	case []any:
-		return procedure.FlatMap(v, collectStrings)
+		return slicex.FlatMap(v, collectStrings)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/visibility"
 )
@@ -226,7 +227,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 // readCaseMap returns the cases of a query on their table, by number.
 func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
 	list, err := db.Bodies[record.Case](q, "the cases")
-	return procedure.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
+	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
 
 const maxSuggestedNames = 10

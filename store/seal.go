@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"gongzhi/internal/platform/seal"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/rolls"
 )
 
@@ -41,7 +41,7 @@ func (v *Vault) Renew(owner, sealed string) (string, seal.Age) { return v.lock.R
 
 // Digests returns a keyed digest of a text for each key, the newest first. Without the key, a guess cannot be tested against one.
 func (v *Vault) Digests(text string) [][]byte {
-	return procedure.Map(v.keys, func(k seal.Key) []byte { return k.Digest("digest " + text) })
+	return slicex.Map(v.keys, func(k seal.Key) []byte { return k.Digest("digest " + text) })
 }
 
 // EncryptWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that are still in plain text.

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/storetest"
 )
@@ -219,7 +220,7 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		n, err := b.Reader().CountAlteredCases(t.Context(), s, f)
 		require.NoError(t, err)
 		require.Len(t, found, n)
-		return procedure.Map(found, func(c record.Case) string { return names[c.Number] })
+		return slicex.Map(found, func(c record.Case) string { return names[c.Number] })
 	}
 	for how, routes := range want {
 		require.ElementsMatch(t, routes, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: how}}), how)

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/storetest"
 )
 
@@ -135,7 +136,7 @@ func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 
 	events, err := b.Store.Events(ctx, c.Number, 0, 0)
 	require.NoError(t, err)
-	require.Subset(t, procedure.Map(events, func(e procedure.Event) procedure.EventType { return e.Type }), correctionEvents)
+	require.Subset(t, slicex.Map(events, func(e procedure.Event) procedure.EventType { return e.Type }), correctionEvents)
 	rows := storetest.Dump(t, b, everyTable...)
 	_, err = b.Rebuild(ctx)
 	require.NoError(t, err)

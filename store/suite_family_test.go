@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/storetest"
 )
 
@@ -32,7 +33,7 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 	}
 	rare, err := b.RareEvents(ctx, "XW-P")
 	require.NoError(t, err)
-	require.Equal(t, []int64{2, 4}, procedure.Map(rare, func(e procedure.Event) int64 { return e.Seq }), "the two openings")
+	require.Equal(t, []int64{2, 4}, slicex.Map(rare, func(e procedure.Event) int64 { return e.Seq }), "the two openings")
 	early, err := b.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{procedure.ChildOpened, procedure.CaseCorrected})
 	require.NoError(t, err)
 	require.Equal(t, rare[:1], early)

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/storetest"
 )
 
@@ -95,7 +96,7 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	currentClocks := func(named ...string) []string {
 		clocks, err := b.CurrentDeadlines(t.Context(), s.Number, named)
 		require.NoError(t, err)
-		return procedure.Map(clocks, func(d record.Deadline) string { return d.Clock })
+		return slicex.Map(clocks, func(d record.Deadline) string { return d.Clock })
 	}
 	require.Equal(t, []string{"1.2#2"}, currentClocks(), "only one clock runs")
 	require.Equal(t, []string{"1.1#1", "1.2#2", "1.1#9"}, currentClocks("1.1#9", "", "1.2#2", "1.1#1"))

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/storetest"
 )
 
@@ -36,7 +37,7 @@ func testSelectedEvents(t *testing.T, b storetest.Bundle) {
 
 	seqs := func(events []procedure.Event, err error) []int64 {
 		require.NoError(t, err)
-		return procedure.Map(events, func(e procedure.Event) int64 { return e.Seq })
+		return slicex.Map(events, func(e procedure.Event) int64 { return e.Seq })
 	}
 	require.Empty(t, seqs(b.EventsWithFiles(ctx, number, nil)))
 	require.Equal(t, []int64{3}, seqs(b.EventsWithFiles(ctx, number, []string{"unknown", "plain"})))

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/storetest"
 )
 
@@ -41,7 +42,7 @@ func testWarnedPayments(t *testing.T, b storetest.Bundle) {
 		n, err := b.Reader().CountAlteredCases(t.Context(), s, f)
 		require.NoError(t, err)
 		require.Len(t, payments, n)
-		return procedure.Map(payments, func(p record.WarnedPayment) string { return p.Case + p.Reason })
+		return slicex.Map(payments, func(p record.WarnedPayment) string { return p.Case + p.Reason })
 	}
 	require.Equal(t, []string{warned + "收款人不同"}, list(storetest.Everything, record.CaseFilter{Area: "XW-01"}))
 	require.Empty(t, list(storetest.Scopes()["other street"].Scope, record.CaseFilter{}))

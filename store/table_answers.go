@@ -9,7 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -49,5 +49,5 @@ func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]stri
 	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the answers: %w", err)
 	}
-	return procedure.Index(rows, func(row tableAnswerRow) (string, string) { return row.Question, row.Answer }), nil
+	return slicex.Index(rows, func(row tableAnswerRow) (string, string) { return row.Question, row.Answer }), nil
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -42,7 +43,7 @@ func (s *Store) BeginReorganisation(tx *gorm.DB, r record.Reorganisation) (_ *Re
 	if err != nil {
 		return nil, err
 	}
-	o.Moved = procedure.Filter(slices.Sorted(maps.Keys(o.After)), func(code string) bool {
+	o.Moved = slicex.Filter(slices.Sorted(maps.Keys(o.After)), func(code string) bool {
 		return o.After[code].Path != o.Before[code].Path
 	})
 	return o, nil
@@ -140,7 +141,7 @@ func MoveRegisters(o *Reorganiser) error {
 	if err := o.TX.Where("unit IN ?", o.Moved).Find(&entries).Error; err != nil {
 		return fmt.Errorf("read the registers: %w", err)
 	}
-	rows := procedure.Index(entries, func(e registerEntryRow) (string, bool) { return e.RowID, true })
+	rows := slicex.Index(entries, func(e registerEntryRow) (string, bool) { return e.RowID, true })
 	if len(rows) > 0 {
 		o.AddEffect("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
 	}
@@ -164,7 +165,7 @@ func AuditReorganisation(o *Reorganiser) error {
 
 // DescribeOwnCases adds an effect that lists a merged community's running elections and votes, which go on though its committee is gone.
 func DescribeOwnCases(o *Reorganiser) error {
-	kinds := procedure.FilterMap(o.store.Reader().Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
+	kinds := slicex.FilterMap(o.store.Reader().Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
 		return p.Kind, p.Voters != ""
 	})
 	var numbers []string

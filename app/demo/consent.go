@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/verify"
 )
@@ -83,7 +84,7 @@ func OpenVote(ctx context.Context, base string, out io.Writer) (number string, c
 		return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
 	}
 	letters, err := v.listLetters()
-	return v.number, procedure.Map(letters, func(l letter) string { return l.Code }), err
+	return v.number, slicex.Map(letters, func(l letter) string { return l.Code }), err
 }
 
 func forEachVote(votes []*vote, act func(*vote) error) error {
@@ -117,7 +118,7 @@ func sampleVotes(p *player) []*vote {
 			roll: TingyuRoll(), choices: chooseFor59Voters(43), outcome: rules.Rejected, why: "（44/59）"},
 		{player: p, name: "槐荫社区·楼道照明", organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong", form: lights,
 			roll: HuaiyinHouseholds(), choices: func(all []letter) map[string]ballot.Choice {
-				return procedure.Index(all[:1230], func(l letter) (string, ballot.Choice) { return l.No, ballot.Yes })
+				return slicex.Index(all[:1230], func(l letter) (string, ballot.Choice) { return l.No, ballot.Yes })
 			}, outcome: rules.Passed, why: "（1,230/1,640）"},
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/programme"
 	"gongzhi/procedure/party"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -155,7 +156,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 		first := of[street][0].form
 		form := programme.Form{Version: programme.Procedure().Versions().Latest(), Term: first.Term, Day: first.Day, Chooser: first.Chooser,
 			Parts: programme.Both, PartyTerm: 5, PartyDay: first.Day.AddDays(-30), PartySeats: 5}
-		form.Communities = procedure.Map(of[street], func(r *communityElection) string { return r.form.Community })
+		form.Communities = slicex.Map(of[street], func(r *communityElection) string { return r.form.Community })
 		number, err := p.file(street, programme.Kind, form)
 		if err != nil {
 			return err

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // sample is a sample case of a template: its applicant, and the values of its text fields.
@@ -111,7 +112,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 		case f.Type == procedure.FieldChoice:
 			form[f.Name] = v.Is
 		case f.Type == procedure.FieldChoices:
-			form[f.Name] = procedure.Map(v.Chosen, func(c flow.Choice) string { return c.Title })
+			form[f.Name] = slicex.Map(v.Chosen, func(c flow.Choice) string { return c.Title })
 		case f.Type == procedure.FieldID || f.Type == procedure.FieldRows:
 			form[f.Name] = w.def.SampleFor(*f, values, w.filed)
 		case f.Type == procedure.FieldFile:

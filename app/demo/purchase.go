@@ -16,6 +16,7 @@ import (
 	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/remedy"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -88,7 +89,7 @@ func (b *buyer) answerAndAttach(login, stage string, answer procedure.Answer, op
 func (b *buyer) getSchedule() (map[string]procedure.DayStep, error) {
 	var plan struct{ Line []procedure.DayStep }
 	err := b.get(buyerLogin, "/cases/"+b.number+"/days", &plan)
-	return procedure.Index(plan.Line, func(s procedure.DayStep) (string, procedure.DayStep) { return s.Key, s }), err
+	return slicex.Index(plan.Line, func(s procedure.DayStep) (string, procedure.DayStep) { return s.Key, s }), err
 }
 
 // advanceToDueDay checks that a stage's task is due on day, and advances the clock to it.

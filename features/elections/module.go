@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
@@ -86,5 +87,5 @@ func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
 // GroupsOn returns the names of the residents' groups on a case's roll.
 func (r Reads) GroupsOn(ctx context.Context, number string) (names []string, err error) {
 	groups, err := r.ElectorateGroups(ctx, number)
-	return procedure.FilterMap(groups, func(g electorate.ResidentGroup) (string, bool) { return g.Name, g.Name != "" }), err
+	return slicex.FilterMap(groups, func(g electorate.ResidentGroup) (string, bool) { return g.Name, g.Name != "" }), err
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // officeStore implements access.Reader and access.Controls on an office.
@@ -43,17 +44,17 @@ func (s officeStore) Controls(context.Context, ...string) ([]record.Control, err
 }
 
 func (s officeStore) DelegationsTo(_ context.Context, user, _ string) ([]record.Delegation, error) {
-	return procedure.Filter(s.delegations, func(d record.Delegation) bool { return d.To == user }), nil
+	return slicex.Filter(s.delegations, func(d record.Delegation) bool { return d.To == user }), nil
 }
 
 func (s officeStore) Officers(_ context.Context, day string, roles ...procedure.Role) ([]record.Post, error) {
-	return procedure.Filter(s.posts, func(p record.Post) bool {
+	return slicex.Filter(s.posts, func(p record.Post) bool {
 		return slices.Contains(roles, p.Role) && (day == "" || isInForce(p, day))
 	}), nil
 }
 
 func (s officeStore) PostsOf(_ context.Context, user, day string) ([]record.Post, error) {
-	return procedure.Filter(s.posts, func(p record.Post) bool { return p.User == user && isInForce(p, day) }), nil
+	return slicex.Filter(s.posts, func(p record.Post) bool { return p.User == user && isInForce(p, day) }), nil
 }
 
 func (s officeStore) ServiceAccount(context.Context, string) (record.ServiceAccount, error) {
@@ -83,12 +84,12 @@ func (s officeStore) Units(context.Context) (units []record.Unit, _ error) {
 }
 
 func (s officeStore) UserByLogin(_ context.Context, login string) (record.User, string, error) {
-	posts := procedure.Filter(s.posts, func(p record.Post) bool { return p.User == login })
+	posts := slicex.Filter(s.posts, func(p record.Post) bool { return p.User == login })
 	return record.User{ID: login, Name: login, Disabled: slices.Contains(s.disabled, login), Posts: posts}, "", nil
 }
 
 func (s officeStore) AskToVerify(_ context.Context, officers []record.Post, _, _, names string, _ time.Time) error {
-	s.askedOfficers = procedure.Map(officers, func(p record.Post) string { return p.User })
+	s.askedOfficers = slicex.Map(officers, func(p record.Post) string { return p.User })
 	s.askedAbout = names
 	return nil
 }

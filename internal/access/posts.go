@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A person works in all posts at once, but the right of one post must not apply to what only another post sees. So a request that needs
@@ -69,7 +70,7 @@ func (p *Principal) Prefer(match func(record.Post) bool) *Principal {
 
 // InEachPost returns the principal once for each usable post, with that post as the active one.
 func (p *Principal) InEachPost() []*Principal {
-	return procedure.Map(p.Usable(), func(post record.Post) *Principal { return p.Prefer(PostID(post.ID)) })
+	return slicex.Map(p.Usable(), func(post record.Post) *Principal { return p.Prefer(PostID(post.ID)) })
 }
 
 // InActivePost returns the principal without the rights and the scope of its other posts, or nil if p is nil.

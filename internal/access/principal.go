@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Principal is the caller of a request: a user with all posts and delegations.
@@ -56,7 +57,7 @@ func (p *Principal) Actor() procedure.Actor { return p.actorIn(p.Active) }
 
 // Actors returns the user as an actor in each usable post, the active one first.
 func (p *Principal) Actors() []procedure.Actor {
-	return procedure.Map(p.Usable(), p.actorIn)
+	return slicex.Map(p.Usable(), p.actorIn)
 }
 
 func (p *Principal) actorIn(post record.Post) procedure.Actor {
@@ -110,7 +111,7 @@ func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusio
 		path = a.area
 		reads = func(p procedure.Procedure) bool { return p.Public && p.District == a.district }
 	}
-	kinds := procedure.FilterMap(dir.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) { return p.Kind, reads(p) })
+	kinds := slicex.FilterMap(dir.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) { return p.Kind, reads(p) })
 	if len(kinds) > 0 {
 		a.scope = append(a.scope, record.Grant{Paths: []string{path}, Kinds: kinds, KeptFrom: keptFrom})
 	}

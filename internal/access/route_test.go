@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestWhomARouteAdmits(t *testing.T) {
@@ -94,7 +95,7 @@ func TestOnlyPostsThatSeeACaseHaveRightsInIt(t *testing.T) {
 			who, err := o.ForRoute(t.Context(), who, access.Sees, "1", "")
 
 			require.NoError(t, err)
-			assert.Equal(t, c.want, procedure.Map(who.Usable(), func(p record.Post) procedure.Role { return p.Role }))
+			assert.Equal(t, c.want, slicex.Map(who.Usable(), func(p record.Post) procedure.Role { return p.Role }))
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Buyers are the roles that register contracts.
@@ -25,7 +26,7 @@ func Buyer(who *Principal, unit string) (by procedure.Actor, may bool) {
 // Seats returns the posts in which the principal can act: the usable posts, then those of users who delegated this
 // kind of procedure. For the empty kind, only delegations of all procedures count.
 func (who *Principal) Seats(kind procedure.Kind) []Seat {
-	seats := procedure.Map(who.InEachPost(), func(in *Principal) Seat { return Seat{Post: in.Active, Actor: in.Actor()} })
+	seats := slicex.Map(who.InEachPost(), func(in *Principal) Seat { return Seat{Post: in.Active, Actor: in.Actor()} })
 	for _, r := range who.Represents {
 		if !r.covers(kind) {
 			continue

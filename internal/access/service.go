@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/access/policy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // ServicePrincipal returns a service account's principal, or nil if the account is disabled. The principal sees the cases that name it
@@ -67,6 +68,6 @@ func admitService(p policy.Policy, a record.ServiceAccount) error {
 
 // MissingScope builds the refusal that says a service account needs one of the scopes. It does not check the account's scopes.
 func MissingScope(a record.ServiceAccount, scopes ...string) *procedure.Error {
-	titles := procedure.Map(scopes, record.ScopeTitle)
+	titles := slicex.Map(scopes, record.ScopeTitle)
 	return procedure.Errorf(procedure.Forbidden, "service.scope", "「%s」没有「%s」的权限。确有需要的，请联系系统管理员。", a.Name, strings.Join(titles, "」或「"))
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // ReportReceipt is what a resident gets for a report: its case number and its tracking code.
@@ -24,7 +25,7 @@ func (c *Client) FileReport(ctx context.Context, kind procedure.Kind, form any, 
 	if err != nil {
 		return ReportReceipt{}, err
 	}
-	files := procedure.Map(pictures, func(picture []byte) File { return File{Field: "pictures", Name: "照片.jpg", Content: picture} })
+	files := slicex.Map(pictures, func(picture []byte) File { return File{Field: "pictures", Name: "照片.jpg", Content: picture} })
 	fields := map[string]string{"kind": string(kind), "form": string(text), "notice": "1"}
 	var receipt ReportReceipt
 	err = c.Post(ctx, "/public/cases", Multipart(fields, files...), &receipt)

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Target validates the requested recipient of an action, and returns it as a post of a unit or an active person in it,
@@ -88,7 +89,7 @@ func (s *Service) findTargetPerson(
 		return procedure.Holder{}, err
 	}
 
-	postsInUnit := procedure.Filter(posts, func(post record.Post) bool { return post.Unit == unit.Code })
+	postsInUnit := slicex.Filter(posts, func(post record.Post) bool { return post.Unit == unit.Code })
 	if user.Disabled || len(postsInUnit) == 0 {
 		return procedure.Holder{}, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。", user.Title(), unit.Name)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestWhoseRulesAnAnswerMustStillMeet(t *testing.T) {
@@ -13,7 +14,7 @@ func TestWhoseRulesAnAnswerMustStillMeet(t *testing.T) {
 		for i, task := range []*record.Task{s.task, s.task, s.other} {
 			s.entries = append(s.entries, entry{Event: procedure.Event{Seq: int64(i + 2)}, task: *task})
 		}
-		return procedure.Map(s.entriesWithRules("decide"), func(e entry) int64 { return e.Seq })
+		return slicex.Map(s.entriesWithRules("decide"), func(e entry) int64 { return e.Seq })
 	})
 	rule.gives([]int64{3, 1}, "the last review and the filing")
 	rule.gives([]int64{1}, "a stage that records one round", func(s *sample) { s.stage.Anew = true })

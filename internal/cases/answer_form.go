@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's form. It never writes.
@@ -153,7 +154,7 @@ func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, 
 		return answerForm{}, err
 	}
 	if isResent := s.extension(m.proc).IsResent; isResent != nil {
-		reached := procedure.Map(m.Tasks, func(t record.Task) string { return t.Stage })
+		reached := slicex.Map(m.Tasks, func(t record.Task) string { return t.Stage })
 		w.Refused = slices.DeleteFunc(w.Refused, func(f procedure.Finding) bool { return isResent(m.proc.Kind, f, reached, stored, sent) })
 	}
 	if complete := s.extension(m.proc).Complete; complete != nil {

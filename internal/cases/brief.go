@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Summary is a case with its result and the changes of its form, as the approval form (审批表) prints it.
@@ -120,7 +121,7 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 		return s.Reader.Events(ctx, c.Number, 0, 0)
 	}
 	events, err := s.Reader.Events(ctx, c.Number, 0, int(rare[end].Seq))
-	corrections := procedure.Filter(rare[end:], func(e procedure.Event) bool {
+	corrections := slicex.Filter(rare[end:], func(e procedure.Event) bool {
 		return e.Type == procedure.CaseCorrected || e.Type == procedure.OpinionCorrected
 	})
 	return slices.Concat(events, corrections), err

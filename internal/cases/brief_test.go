@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestAWarningGoesToThoseWhoCanActOnIt(t *testing.T) {
@@ -16,7 +17,7 @@ func TestAWarningGoesToThoseWhoCanActOnIt(t *testing.T) {
 	only := map[string][]string{"no_list": {"review"}, "no_contact": nil}
 	codesAt := func(stage string) []string {
 		task := record.Task{Stage: stage, Options: make([]procedure.Option, 2)}
-		return procedure.Map(listWarnings(&d, task, only), func(f procedure.Finding) string { return f.Code })
+		return slicex.Map(listWarnings(&d, task, only), func(f procedure.Finding) string { return f.Code })
 	}
 	require.Equal(t, []string{"no_list", "unfunded"}, codesAt("review"))
 	require.Equal(t, []string{"unfunded"}, codesAt("hearing"))

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Procedure finds a procedure by its kind.
@@ -97,7 +98,7 @@ func nameStarters(p procedure.Procedure) string {
 	if p.Definition == "" {
 		return p.Initiator.Title()
 	}
-	return strings.Join(procedure.Map(p.Starters(), procedure.Role.Title), "、")
+	return strings.Join(slicex.Map(p.Starters(), procedure.Role.Title), "、")
 }
 
 // isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level. Member as a requester stands for

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // StoreFiling stores the start command and form of an application that the caller has validated, and retries after a concurrent change.
@@ -65,7 +66,7 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 	if err != nil || len(counted) == 0 {
 		return found, err
 	}
-	numbers := procedure.Map(counted, func(c procedure.PersonCase) string { return c.Number })
+	numbers := slicex.Map(counted, func(c procedure.PersonCase) string { return c.Number })
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, c := range counted {
 		if visible[c.Number] {

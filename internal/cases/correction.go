@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file proposes, confirms and withdraws corrections (更正). correction_assess.go finds what follows from one.
@@ -127,7 +128,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	}
 	made, err := s.assess(ctx, past, slips, wanted, by)
 	if procedure.AsError(err) != nil && slices.ContainsFunc(slips, slip.hasLaterChance) { // the value may fit only with what came later
-		if later, err := s.assess(ctx, past, procedure.Map(slips, slip.atLastChance), wanted, by); err == nil {
+		if later, err := s.assess(ctx, past, slicex.Map(slips, slip.atLastChance), wanted, by); err == nil {
 			return later, nil
 		}
 	}

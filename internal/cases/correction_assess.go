@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A correction is assessed by doing the server's part of the case again: every entry since the slip is checked, and every notice is
@@ -446,8 +447,8 @@ func (a *assessment) affectedEntries() (rows []procedure.Registered) {
 		if slices.ContainsFunc(a.Entries, func(withdrawn procedure.Registered) bool { return withdrawn.Replaces == row.Replaces }) {
 			continue
 		}
-		fields := slices.Concat(procedure.Map(row.Columns, func(c procedure.Column) string { return c.Field }),
-			procedure.Map(row.Sources, func(s procedure.Source) string { return s.Table }), []string{row.KeyField})
+		fields := slices.Concat(slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }),
+			slicex.Map(row.Sources, func(s procedure.Source) string { return s.Table }), []string{row.KeyField})
 		if slices.ContainsFunc(fields, a.changes) {
 			rows = append(rows, row)
 		}

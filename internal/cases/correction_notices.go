@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/slicex"
 )
 
 // writtenNotice is what a notice says in one variant of its case.
@@ -107,7 +108,7 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 	}
 	units := a.who.Units()
 	work, err := a.intake.ListEntry(v.form, v.events, func(codes []string) ([]string, error) {
-		return procedure.Map(units.Successors(codes), func(code string) string { return units[code].Name }), nil
+		return slicex.Map(units.Successors(codes), func(code string) string { return units[code].Name }), nil
 	})
 	if work == nil || err != nil {
 		return nil, err

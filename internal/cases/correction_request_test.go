@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // These tests follow promise 25 and docs/corrections.md. Sun has typed 2,000 元 instead of 3,000 元.
@@ -82,7 +83,7 @@ func decided(w *workplace) {
 }
 
 func confirmersOf(command record.Command) []procedure.Holder {
-	return procedure.Map(command.Correction.Confirmers, func(c procedure.Confirmer) procedure.Holder {
+	return slicex.Map(command.Correction.Confirmers, func(c procedure.Confirmer) procedure.Holder {
 		return c.Holder
 	})
 }

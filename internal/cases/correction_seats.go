@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file finds the people who can confirm a correction.
@@ -67,7 +68,7 @@ func (a *assessment) nameConfirmers(ctx context.Context) ([]procedure.Confirmer,
 		if err != nil {
 			return nil, err
 		}
-		c.People = procedure.Map(people, func(p procedure.Person) string { return p.Name })
+		c.People = slicex.Map(people, func(p procedure.Person) string { return p.Name })
 		named = append(named, c)
 	}
 	return named, nil

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // These tests follow "Who confirms" in docs/corrections.md.
@@ -53,7 +54,7 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 			seated, err := w.correctionBy(t, "sun").seatConfirmers(t.Context(), wanted)
 
 			require.NoError(t, err)
-			posts := procedure.Map(seated, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
+			posts := slicex.Map(seated, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
 			assert.Equal(t, c.want, posts)
 			if len(c.want) == 1 {
 				assert.Equal(t, "审核过；批准过", seated[0].Why, "he is told both reasons")

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A case that is withdrawn or terminated has no tasks. Money that it still owes is a duty, until its holder records the settlement.
@@ -77,9 +78,9 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 	if err != nil {
 		return nil, err
 	}
-	dropped := procedure.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
+	dropped := slicex.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
 	end := procedure.Interruption{Case: c.Number, Day: calendar.DateOf(*c.ClosedAt),
-		Dropped: procedure.Map(dropped, func(t record.Task) string { return t.Stage })}
+		Dropped: slicex.Map(dropped, func(t record.Task) string { return t.Stage })}
 	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
 	if err != nil || debt == nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestAnAnswerThatIsADecisionOfItsOwnKeepsItsNeedOfAnOpinion(t *testing.T) {
@@ -31,6 +32,6 @@ func TestAnAnswerThatLeavesADoubtUnexplainedKeepsAWarning(t *testing.T) {
 		a.Command.Answer, a.action.Needs.Opinion = procedure.Agree, true
 		a.Input.Opinion, a.Input.warnings = opinion, []procedure.Finding{{Code: "earlier", Doubt: true}}
 		m.waiveOpinionForDoubt(record.Task{Stage: stage.Name}, &a)
-		require.Equal(t, want, procedure.Map(filterDoubts(a.Input.warnings), func(f procedure.Finding) string { return f.Code }), opinion)
+		require.Equal(t, want, slicex.Map(filterDoubts(a.Input.warnings), func(f procedure.Finding) string { return f.Code }), opinion)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // AllDuties returns every duty that somebody waits for, the earliest first. With the error of a source it returns the other duties.
@@ -45,7 +46,7 @@ func (s *Service) collectDuties(ctx context.Context, read func(awaited.DutySourc
 		found, err := read(source)
 		failure = errors.Join(failure, err)
 		for _, d := range found {
-			d.Holders = procedure.Map(d.Holders, withNames)
+			d.Holders = slicex.Map(d.Holders, withNames)
 			d.Matter = cmp.Or(d.Matter, d.Case.Title)
 			all = append(all, d)
 		}
@@ -101,7 +102,7 @@ func listActingPosts(who *access.Principal) []record.Post {
 func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []awaited.Duty {
 	posts := listActingPosts(who)
 	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
-		concerned := procedure.Filter(posts, func(p record.Post) bool { return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role) })
+		concerned := slicex.Filter(posts, func(p record.Post) bool { return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role) })
 		if len(concerned) == 0 {
 			return nil, nil
 		}
@@ -114,7 +115,7 @@ func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []aw
 // the area for a post that serves a whole district.
 func listUnitsAround(posts []record.Post, units record.Tree) []string {
 	codes := []string{}
-	paths := procedure.Map(posts, func(p record.Post) string {
+	paths := slicex.Map(posts, func(p record.Post) string {
 		if slices.Contains(access.DistrictRoles, p.Role) {
 			return record.AreaOf(units[p.Unit])
 		}
@@ -184,7 +185,7 @@ func (s *Service) FindOfficers(ctx context.Context, unit string, roles []procedu
 // nameIncumbents returns those who hold a post today, each as a holder by name.
 func (s *Service) nameIncumbents(ctx context.Context, post procedure.Holder) ([]procedure.Holder, error) {
 	people, err := s.Incumbents(ctx, post, s.Clock.Today())
-	return procedure.Map(people, func(p procedure.Person) procedure.Holder {
+	return slicex.Map(people, func(p procedure.Person) procedure.Holder {
 		return procedure.Holder{Unit: post.Unit, Role: post.Role, User: p.User, UserName: p.Name}
 	}), err
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // These tests follow promise 19: no work is forgotten, and somebody who can act is told.
@@ -60,5 +61,5 @@ func TestAFailingSourceHidesNoOtherDuty(t *testing.T) {
 	duties, err := w.service.AllDuties(t.Context())
 
 	assert.ErrorIs(t, err, failure)
-	assert.Equal(t, []string{"sooner", "later"}, procedure.Map(duties, func(d awaited.Duty) string { return d.Key }))
+	assert.Equal(t, []string{"sooner", "later"}, slicex.Map(duties, func(d awaited.Duty) string { return d.Key }))
 }

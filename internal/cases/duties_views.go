@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // DutyView is work that somebody owes and that no task asks for.
@@ -52,7 +53,7 @@ func (s *Service) LateDuties(ctx context.Context) ([]DutyView, error) {
 	if err := s.planDuties(ctx, duties); err != nil {
 		return nil, err
 	}
-	return s.viewDuties(ctx, procedure.Filter(duties, func(d awaited.Duty) bool {
+	return s.viewDuties(ctx, slicex.Filter(duties, func(d awaited.Duty) bool {
 		if d.Superior.Unit != "" {
 			d.Holders = append(slices.Clip(d.Holders), d.Superior)
 		}

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // FormChange is an answer or a correction that has replaced values of a case's form.
@@ -29,7 +30,7 @@ type FormChange struct {
 
 // markSeen returns a copy of changes in which those up to the event seen are marked.
 func markSeen(changes []FormChange, seen int64) []FormChange {
-	return procedure.Map(changes, func(c FormChange) FormChange {
+	return slicex.Map(changes, func(c FormChange) FormChange {
 		c.Seen = c.seq <= seen
 		return c
 	})
@@ -129,14 +130,14 @@ func (m Loaded) describeReplacement(layout formLayout, field string, was, now js
 
 // nameItems returns some items of a list field in words, rows by their names if they have any; "" if there are none.
 func (m Loaded) nameItems(field string, items []json.RawMessage) string {
-	named := procedure.Map(items, func(item json.RawMessage) json.RawMessage {
+	named := slicex.Map(items, func(item json.RawMessage) json.RawMessage {
 		if name := decodeFields(item)["name"]; name != nil {
 			return name
 		}
 		return item
 	})
 	list, _ := json.Marshal(named) // the items are valid JSON
-	texts := procedure.Map(m.describeChanges(json.RawMessage("{}"), formOf(field, list), nil), func(c procedure.ChangedValue) string { return c.Now })
+	texts := slicex.Map(m.describeChanges(json.RawMessage("{}"), formOf(field, list), nil), func(c procedure.ChangedValue) string { return c.Now })
 	return strings.Join(texts, "、")
 }
 

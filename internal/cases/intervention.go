@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // checkImpartial refuses an intervention (record.IsIntervention) to a party to the case.
@@ -20,7 +21,7 @@ func (m Loaded) checkImpartial() *procedure.Error {
 // describeInterest says in Chinese why a person is a party to the case, or returns "". Parties are its applicant and those whom its
 // form names. The applicant's colleagues are none, because an operator may work in the only street of an installation.
 func (m Loaded) describeInterest(person procedure.Person) string {
-	kinds := procedure.Map(m.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
+	kinds := slicex.Map(m.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
 	return procedure.NewRecusal(m.Case.Filer(), true, kinds, m.parties).Reason(person, m.Case.Unit)
 }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Load reads a case within the session's scope, with the data from which its actions are computed.
@@ -30,8 +31,8 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 		return m, err
 	}
 	if abridged {
-		ofTasks := procedure.Map(m.Tasks, func(t record.Task) string { return t.Clock })
-		ofStages := procedure.Map(m.proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
+		ofTasks := slicex.Map(m.Tasks, func(t record.Task) string { return t.Clock })
+		ofStages := slicex.Map(m.proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
 		m.deadlines, err = s.Reader.CurrentDeadlines(ctx, number, slices.Concat(ofTasks, ofStages))
 	} else {
 		m.deadlines, err = s.Reader.CaseDeadlines(ctx, number)

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // describeMatter returns what a case is about, as its procedure says it. form is without the fields that the session may not read.
@@ -31,7 +32,7 @@ func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMes
 	source.Case = m.Case.Number
 	source.Applicant = m.Case.UnitName
 	source.FiledBy = m.Case.Filer()
-	source.Entered = procedure.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
+	source.Entered = slicex.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
 	matter, err := intake.Matter(ctx, source)
 	if err != nil {
 		return matter, err

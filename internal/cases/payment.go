@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Whoever pays is told who has approved which amount, and is warned of what nobody else has approved. If he pays all the same, the
@@ -119,7 +120,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, m Loaded, t record.Task,
 
 // AddPaymentWarnings gives each row of a list the reasons of its warned payments.
 func (s *Service) AddPaymentWarnings(ctx context.Context, rows []CaseRow) error {
-	byCase, err := s.Lists.WarnedPaymentsOf(ctx, procedure.Map(rows, func(row CaseRow) string { return row.Number }))
+	byCase, err := s.Lists.WarnedPaymentsOf(ctx, slicex.Map(rows, func(row CaseRow) string { return row.Number }))
 	for i, row := range rows {
 		for _, payment := range byCase[row.Number] {
 			rows[i].PaymentWarnings = record.AppendOnce(rows[i].PaymentWarnings, payment.Reason)

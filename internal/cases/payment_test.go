@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/domain/money"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // These tests follow promise 26: a payment that no second person has approved is listed.
@@ -52,7 +53,7 @@ func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
 
 			require.NoError(t, err)
 			payment := w.stored["key"]
-			codes := procedure.Map(payment.Warnings, func(f procedure.Finding) string { return f.Code })
+			codes := slicex.Map(payment.Warnings, func(f procedure.Finding) string { return f.Code })
 			assert.ElementsMatch(t, c.doubts, codes)
 			assert.ElementsMatch(t, c.told, payment.ToldOfPayment)
 		})

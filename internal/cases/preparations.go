@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // An assistant (代拟) writes a filing or an answer for a post of the same unit, the signer. The preparation waits outside the case. The
@@ -44,7 +45,7 @@ var errPreparationChanged = procedure.Conflictf("preparation.stale", "这份代�
 
 // unitPreparations returns the preparations (代拟稿) of the user's own and represented units, except those submitted over 7 days ago.
 func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, error) {
-	units := procedure.Map(access.From(ctx).AllPosts(), func(p record.Post) string { return p.Unit })
+	units := slicex.Map(access.From(ctx).AllPosts(), func(p record.Post) string { return p.Unit })
 	return s.Reader.Preparations(ctx, units, s.Clock.Now().Add(-submittedRetention))
 }
 

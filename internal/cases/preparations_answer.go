@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant", "这件待办不能由您代拟：它已经办完，不在本单位负责人的岗位上，或者要填写只有办理岗位能看的栏目。")
@@ -53,7 +54,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	if err != nil {
 		return nil, err
 	}
-	numbers := procedure.Map(page.Items, func(t record.Task) string { return t.Case })
+	numbers := slicex.Map(page.Items, func(t record.Task) string { return t.Case })
 	visible, err := s.Reader.Visible(ctx, who.Scope, numbers)
 	if err != nil {
 		return nil, err
@@ -126,7 +127,7 @@ func (s *Service) restoreHiddenFields(ctx context.Context, m Loaded, t record.Ta
 	if err == nil {
 		form, err = copyFields(current, restoreNames(current, form, m.withheld.Names), hidden)
 	}
-	return form, append(hidden, procedure.Map(m.withheld.Names, procedure.RollNames.Path)...), err
+	return form, append(hidden, slicex.Map(m.withheld.Names, procedure.RollNames.Path)...), err
 }
 
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the holder to

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Some fields of a form are not for everybody who sees the case (procedure.Private). They are taken out of all that leaves the server:
@@ -248,7 +249,7 @@ func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string, 
 	if len(hidden) == 0 && len(m.withheld.Opinions) == 0 {
 		return nil, nil
 	}
-	sought := procedure.Map(files, func(a record.Attachment) string { return a.ID })
+	sought := slicex.Map(files, func(a record.Attachment) string { return a.ID })
 	events, err := s.Reader.EventsWithFiles(ctx, m.Case.Number, sought)
 	if err == nil && len(m.withheld.Opinions) > 0 { // who reads an opinion depends on its task, which may be superseded
 		m.Tasks, err = s.addNamedTasks(ctx, m, events)

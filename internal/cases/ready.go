@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // EndReadyTasks answers, in the system's name, the open tasks of a case whose stage has EndsWhenReady and an answer that nothing blocks.
@@ -86,7 +87,7 @@ func (s *Service) endNextTask(ctx context.Context, number string, ends func(proc
 	}
 	m.who = access.From(ctx)
 	// The blockers of other tasks may need a signed-in user.
-	concerned := procedure.Filter(m.Tasks, func(t record.Task) bool {
+	concerned := slicex.Filter(m.Tasks, func(t record.Task) bool {
 		stage, _ := m.proc.Stage(t.Stage)
 		return ends(stage) || stage.Interrupts
 	})

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // HandedTask is an open task of a departing user, to be handed over.
@@ -57,7 +58,7 @@ func (s *Service) loadCorrectors(ctx context.Context, m Loaded) ([]procedure.Cor
 	intake, err := s.IntakeOf(ctx, m.proc)
 	omitted := slices.Concat(intake.Corrections.Clerical, m.proc.TypedMoney())
 	isOmitted := func(field string) bool { return slices.Contains(omitted, field) }
-	return procedure.Map(m.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
+	return slicex.Map(m.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
 		c.Fields = slices.DeleteFunc(slices.Clone(c.Fields), isOmitted)
 		return c
 	}), err

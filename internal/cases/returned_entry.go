@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // loadReturnedEntry returns the part of a returned answer that the task t would otherwise ask for again: the fields
@@ -74,7 +75,7 @@ func (s *Service) loadReturnedFields(ctx context.Context, m Loaded, t record.Tas
 	}
 
 	isReadable := func(field string) bool { return !slices.Contains(hidden, field) }
-	fields := procedure.Filter(m.proc.Writable(t.Stage), isReadable)
+	fields := slicex.Filter(m.proc.Writable(t.Stage), isReadable)
 	return copyFields(withoutNames(stored, m.withheld.Names), json.RawMessage("{}"), fields)
 }
 
@@ -91,6 +92,6 @@ func (s *Service) loadReturnedFiles(ctx context.Context, returned record.Task) (
 		return nil, err
 	}
 
-	answer := procedure.First(events, func(e procedure.Event) bool { return answeredTask(e) == returned.ID })
+	answer := slicex.First(events, func(e procedure.Event) bool { return answeredTask(e) == returned.ID })
 	return s.loadLooseFiles(ctx, answer.Files)
 }

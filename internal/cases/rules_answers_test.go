@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
@@ -20,5 +21,5 @@ func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
 		{Stage: "decide", State: record.TaskOpen, Options: both[:1]},
 		{Stage: "refund", State: record.TaskOpen, Options: both},
 	})
-	require.Equal(t, []int{2, 1, 1, 2}, procedure.Map(tasks, func(t record.Task) int { return len(t.Options) }))
+	require.Equal(t, []int{2, 1, 1, 2}, slicex.Map(tasks, func(t record.Task) int { return len(t.Options) }))
 }

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/cases/casestest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // sample is a small case for the tables of rules. The clerk sun has filed it. The user li works in the street's office, which has the
@@ -91,7 +92,7 @@ func codeOrNone(no *procedure.Error) string {
 }
 
 func joinTaskIDs(tasks []record.Task) string {
-	return strings.Join(procedure.Map(tasks, func(t record.Task) string { return t.ID }), " ")
+	return strings.Join(slicex.Map(tasks, func(t record.Task) string { return t.ID }), " ")
 }
 
 func eventWithData(t *testing.T, kind procedure.EventType, payload any) procedure.Event {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // A case may be unable to move when its new standard comes into force. No stage may judge it by the old one meanwhile.
@@ -20,7 +21,7 @@ func (s *Service) findDueStandard(ctx context.Context, c record.Case) (*flow.New
 	if err != nil {
 		return nil, err
 	}
-	entry, isOrdered := procedure.Find(order.Cases, func(o record.MigrationCase) bool { return o.Case == c.Number })
+	entry, isOrdered := slicex.Find(order.Cases, func(o record.MigrationCase) bool { return o.Case == c.Number })
 	if !isOrdered || order.Version <= c.Version || !order.IsOverdue(entry, calendar.DateOf(s.Clock.Now())) {
 		return nil, nil
 	}

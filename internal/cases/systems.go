@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // What service accounts may do with cases. Only the server makes these checks.
@@ -161,7 +162,7 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 // fileHashes returns the sorted SHA-256 hashes of attachments. It refuses attachments that the user may not use.
 func (s *Service) fileHashes(ctx context.Context, ids []string) ([]string, error) {
 	files, err := s.UsableFiles(ctx, ids)
-	hashes := procedure.Map(files, func(f record.Attachment) string { return f.SHA256 })
+	hashes := slicex.Map(files, func(f record.Attachment) string { return f.SHA256 })
 	slices.Sort(hashes)
 	return hashes, err
 }

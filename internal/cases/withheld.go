@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file takes procedure.Withheld out of tasks and events. As with private fields, the hashes that cover it are left out too.
@@ -30,7 +31,7 @@ func (s *Service) applyWithheld(ctx context.Context, m Loaded) (Loaded, error) {
 			m.withheld.Names = nil
 		}
 	}
-	m.Tasks = procedure.Map(m.Tasks, m.redactTask)
+	m.Tasks = slicex.Map(m.Tasks, m.redactTask)
 	return m, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // These types stand in for the store and the engine of a workplace. They ignore scopes. Each embeds its interface as
@@ -30,7 +31,7 @@ func (r workplaceReader) CurrentDesk(ctx context.Context, scope record.Scope, nu
 }
 
 func (r workplaceReader) Task(_ context.Context, _ record.Scope, id string) (record.Task, error) {
-	task, _ := procedure.Find(r.w.tasks, func(t record.Task) bool { return t.ID == id })
+	task, _ := slicex.Find(r.w.tasks, func(t record.Task) bool { return t.ID == id })
 	return task, nil
 }
 
@@ -64,7 +65,7 @@ func (r workplaceReader) EventsWithFiles(context.Context, string, []string) ([]p
 }
 
 func (r workplaceReader) Attachments(_ context.Context, ids []string) ([]record.Attachment, error) {
-	return procedure.Filter(r.w.files, func(a record.Attachment) bool { return slices.Contains(ids, a.ID) }), nil
+	return slicex.Filter(r.w.files, func(a record.Attachment) bool { return slices.Contains(ids, a.ID) }), nil
 }
 
 func (r workplaceReader) Preparations(context.Context, []string, time.Time) ([]record.Preparation, error) {
@@ -165,7 +166,7 @@ func (e workplaceEngine) Effects(context.Context, procedure.Filing, json.RawMess
 }
 
 func (w *workplace) postsOn(day string, match func(record.Post) bool) []record.Post {
-	return procedure.Filter(w.posts, func(p record.Post) bool { return match(p) && (day == "" || !p.Ended(day)) })
+	return slicex.Filter(w.posts, func(p record.Post) bool { return match(p) && (day == "" || !p.Ended(day)) })
 }
 
 func (w *workplace) user(login string) record.User {
@@ -209,7 +210,7 @@ func (p workplacePeople) Incumbents(ctx context.Context, h procedure.Holder, day
 
 func (p workplacePeople) StaffSinceFiling(_ context.Context, _, unit, _ string) ([]record.User, error) {
 	posts := p.w.postsOn("", func(post record.Post) bool { return post.Unit == unit })
-	return procedure.Map(posts, func(post record.Post) record.User { return p.w.user(post.User) }), nil
+	return slicex.Map(posts, func(post record.Post) record.User { return p.w.user(post.User) }), nil
 }
 
 func (p workplacePeople) Users(ctx context.Context, f record.UserFilter) ([]record.User, error) {

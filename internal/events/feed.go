@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // EventKind is a type of event that other systems can receive.
@@ -135,7 +136,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 		b.Next = changes[len(changes)-1].ID
 	}
 	b.More = b.Next < head
-	numbers := procedure.Map(changes, func(c record.Change) string { return c.Case })
+	numbers := slicex.Map(changes, func(c record.Change) string { return c.Case })
 	cases, err := r.CasesByNumber(ctx, numbers)
 	if err != nil {
 		return b, err

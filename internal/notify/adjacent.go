@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // openedTogetherWithin is how far apart two tasks may open and still count as opened together.
@@ -18,7 +19,7 @@ func (s CaseState) shareWithFirst(m Message, t record.Task) Message {
 	if !s.asksOnlyConsent(t) {
 		return m
 	}
-	first := procedure.First(s.Tasks, func(other record.Task) bool {
+	first := slicex.First(s.Tasks, func(other record.Task) bool {
 		isBeside := other.Stage != t.Stage && other.Holder.Unit == t.Holder.Unit && other.Subject == t.Subject
 		isNew := other.ReadAt == nil && t.OpenedAt.Sub(other.OpenedAt) < openedTogetherWithin
 		return isBeside && isNew && s.asksOnlyConsent(other)

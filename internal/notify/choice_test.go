@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestQuietHoursEndWithTheirFirstSecond(t *testing.T) {
@@ -46,6 +46,6 @@ func TestWhichAddressesCanBeSaved(t *testing.T) {
 func TestTheLimitsOfRobots(t *testing.T) {
 	t.Parallel()
 	forms := []notify.Form{notify.Plain, notify.WeCom, notify.DingTalk, notify.Feishu}
-	require.Equal(t, []int{0, 18, 18, 18}, procedure.Map(forms, notify.Form.PerMinute))
-	require.Equal(t, []time.Duration{0, 0, 0, time.Second / 4}, procedure.Map(forms, notify.Form.Pause))
+	require.Equal(t, []int{0, 18, 18, 18}, slicex.Map(forms, notify.Form.PerMinute))
+	require.Equal(t, []time.Duration{0, 0, 0, time.Second / 4}, slicex.Map(forms, notify.Form.Pause))
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A review is a stage whose holder can turn the case down. A case is accepted when it passes its first review. It is decided when it
@@ -216,7 +217,7 @@ func (s CaseState) toDepartmentHead(m Message) []Message {
 }
 
 func addressTo(m Message, holders []procedure.Holder) []Message {
-	return procedure.Map(holders, func(to procedure.Holder) Message {
+	return slicex.Map(holders, func(to procedure.Holder) Message {
 		m.To = to
 		return m
 	})

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // digestAt is when the digests of a working day are made, in case time.
@@ -269,7 +270,7 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	if others := slices.DeleteFunc(m.People(toSuperior(i)), holds); len(others) > 0 {
 		return others
 	}
-	operators := procedure.Map(m.Operators(i.Holder.Unit), func(o Officer) Person { return o.Person })
+	operators := slicex.Map(m.Operators(i.Holder.Unit), func(o Officer) Person { return o.Person })
 	return slices.DeleteFunc(operators, holds)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestTheOperatorsAreToldIfTheOnlySuperiorIsARecusedHolder(t *testing.T) {
@@ -66,5 +67,5 @@ func TestAKnownDelayIsListedOnlyAfterANewOne(t *testing.T) {
 	in.Reports = digestInputOn(9, taskDueOn(2)).weeklyDigests()
 	require.Empty(t, in.weeklyDigests())
 	in.Items = append(in.Items, taskDueOn(16))
-	require.Equal(t, []string{"2026-11-16", "2026-11-02"}, procedure.Map(in.weeklyDigests()[0].Lines, func(l Line) string { return l.Day }))
+	require.Equal(t, []string{"2026-11-16", "2026-11-02"}, slicex.Map(in.weeklyDigests()[0].Lines, func(l Line) string { return l.Day }))
 }

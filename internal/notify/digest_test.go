@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestADigestHidesTheTitleOfAConfinedCase(t *testing.T) {
@@ -107,7 +108,7 @@ func TestADailyDigestAlsoListsWhatIsNoReasonForOne(t *testing.T) {
 	expected.Deadline = false
 	duty.Reason, duty.CaseTitle = awaited.Owed, "保洁合同"
 	m := digestInputOn(18, expected, duty, taskDueOn(16), taskDueOn(18)).dailyDigests()[0]
-	require.Equal(t, []Urgency{Expected, Overdue, Overdue, DueToday}, procedure.Map(m.Lines, func(l Line) Urgency { return l.Urgency }))
+	require.Equal(t, []Urgency{Expected, Overdue, Overdue, DueToday}, slicex.Map(m.Lines, func(l Line) Urgency { return l.Urgency }))
 	require.Equal(t, "保洁合同", m.Lines[1].Title)
 	require.Equal(t, duty.Cause, m.Lines[1].Duty)
 	require.Equal(t, "/desk", m.Page)
@@ -146,7 +147,7 @@ func TestAnIncidentIsInTheWeeklyDigestFromTheNextWeekOn(t *testing.T) {
 		c.incident.Recipients = []Officer{{Person: Person{User: "admin"}, Admin: true}, {Person: Person{User: "ops"}}}
 		in := digestInputOn(18)
 		in.Incidents = []OpenIncident{c.incident}
-		require.ElementsMatch(t, c.want, procedure.Map(in.Messages(), func(m Message) string { return m.To.User }), name)
+		require.ElementsMatch(t, c.want, slicex.Map(in.Messages(), func(m Message) string { return m.To.User }), name)
 	}
 }
 
@@ -155,12 +156,12 @@ func TestTheApplicantGetsOneMessageForEachLateStepAndDay(t *testing.T) {
 	fellow := taskDueOn(16)
 	fellow.Task = "N.2"
 	list := digestInputOn(18, taskDueOn(13), taskDueOn(16), fellow).delayMessages()
-	require.Equal(t, [][]string{{"N.1"}, {"N.1", "N.2"}}, procedure.Map(list, Message.ListedTasks))
+	require.Equal(t, [][]string{{"N.1"}, {"N.1", "N.2"}}, slicex.Map(list, Message.ListedTasks))
 }
 
 func TestTheAudienceIncludesEverybodyWhoMayBeTold(t *testing.T) {
 	t.Parallel()
-	users := procedure.Map(digestInputOn(18, taskDueOn(2)).Audience(), func(m Message) string { return m.To.User })
+	users := slicex.Map(digestInputOn(18, taskDueOn(2)).Audience(), func(m Message) string { return m.To.User })
 	require.Subset(t, users, []string{"clerk", "head", "sun"})
 }
 

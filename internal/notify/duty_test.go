@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestDutyMessages(t *testing.T) {
@@ -58,11 +59,11 @@ func TestAnEscalatedDutyCausesNoWeeklyDigest(t *testing.T) {
 	in := notify.DigestInput{Now: notify.DigestTime(today), Calendar: calendar.Official(), Items: d.Items()}
 	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
 	isWeekly := func(m notify.Message) bool { return m.Kind == notify.Weekly }
-	require.Equal(t, 1, procedure.Count(in.Messages(), isWeekly))
+	require.Equal(t, 1, slicex.Count(in.Messages(), isWeekly))
 
 	isRead := func(m notify.Message) bool { return slices.Contains(in.ReportSources(), m.Source) }
-	in.Reports = procedure.Filter(notify.DutyMessages(d, in.Calendar, in.Now), isRead)
-	require.Zero(t, procedure.Count(in.Messages(), isWeekly))
+	in.Reports = slicex.Filter(notify.DutyMessages(d, in.Calendar, in.Now), isRead)
+	require.Zero(t, slicex.Count(in.Messages(), isWeekly))
 }
 
 func TestAnOldDutyWithoutADeadlineIsListedOnlyWeekly(t *testing.T) {
@@ -86,7 +87,7 @@ func TestADigestNamesThePostThatOwesADuty(t *testing.T) {
 	d := awaited.Duty{Key: "k", Day: monday.AddDays(-60), Holders: []procedure.Holder{cashier}}
 	in := notify.DigestInput{Now: notify.DigestTime(monday), Calendar: calendar.Official(), Items: d.Items()}
 	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
-	weekly := procedure.First(in.Messages(), func(m notify.Message) bool { return m.Kind == notify.Weekly })
+	weekly := slicex.First(in.Messages(), func(m notify.Message) bool { return m.Kind == notify.Weekly })
 	require.Equal(t, "梧桐里街道的出纳", weekly.Lines[0].Holders[0].Name)
 }
 

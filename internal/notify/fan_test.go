@@ -11,7 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestOvertakenRemindersAreNotTold(t *testing.T) {
@@ -80,7 +80,7 @@ func TestWhichDeliveriesAMessageGetsAndWhen(t *testing.T) {
 		require.Equal(t, notify.InApp, list[0].Channel, name)
 		require.Equal(t, notify.Sent, list[0].State, name)
 		require.Equal(t, c.want == "", list[0].Digest, name)
-		got := procedure.Map(list[1:], func(d notify.Delivery) string {
+		got := slicex.Map(list[1:], func(d notify.Delivery) string {
 			return strings.TrimSpace(fmt.Sprintln(d.Channel, d.State, d.Held.Format("15:04"), d.Reason))
 		})
 		require.Equal(t, c.want, strings.Join(got, ", "), name)

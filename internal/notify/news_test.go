@@ -14,6 +14,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/slicex"
 )
 
 // story is a case whose tasks a test answers, and that delivers its news as the store does: one source once to each recipient.
@@ -110,7 +111,7 @@ func unchanged[T any](*T) {}
 
 // unitsOf returns the recipients' units, separated by spaces.
 func unitsOf(list []notify.Message) string {
-	return strings.Join(procedure.Map(list, func(m notify.Message) string { return m.To.Unit }), " ")
+	return strings.Join(slicex.Map(list, func(m notify.Message) string { return m.To.Unit }), " ")
 }
 
 // news returns the texts of an event's messages, each beginning with its recipient's unit, or with 局长.

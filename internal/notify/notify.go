@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Kind is what a message is about. Each kind has a template.
@@ -119,7 +120,7 @@ func (c Channel) Title() string { return channelTitles[c] }
 
 // Titles returns the display names of the channels, joined with 、.
 func Titles(channels []Channel) string {
-	return strings.Join(procedure.Map(channels, Channel.Title), "、")
+	return strings.Join(slicex.Map(channels, Channel.Title), "、")
 }
 
 // AddressTitle returns the display name of a person's address on the channel.

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/platform/retry"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func at(t *testing.T, text string) time.Time {
@@ -285,8 +286,8 @@ func TestIDs(t *testing.T) {
 
 func TestWhichKindsArePersonalAndWhichHaveATemplate(t *testing.T) {
 	t.Parallel()
-	require.ElementsMatch(t, []notify.Kind{notify.Daily, notify.Weekly, notify.Incident}, procedure.Filter(notify.Kinds(), notify.Kind.Personal))
-	require.Empty(t, procedure.Filter([]notify.Kind{notify.Received, notify.Progress, notify.Trial, notify.ToExternal}, notify.Kind.Known))
+	require.ElementsMatch(t, []notify.Kind{notify.Daily, notify.Weekly, notify.Incident}, slicex.Filter(notify.Kinds(), notify.Kind.Personal))
+	require.Empty(t, slicex.Filter([]notify.Kind{notify.Received, notify.Progress, notify.Trial, notify.ToExternal}, notify.Kind.Known))
 }
 
 func TestTheTemplateOfAListIsTriedWithItems(t *testing.T) {

@@ -3,6 +3,7 @@ package notify
 import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // ReportPayment returns the messages that tell some holders of a warned payment. kind is empty for a contract's book.
@@ -13,7 +14,7 @@ func ReportPayment(p record.WarnedPayment, kind procedure.Kind, remark string, t
 	if p.Contract == "" { // a message has one link
 		m.Case = p.Case
 	}
-	return procedure.Map(to, func(h procedure.Holder) Message {
+	return slicex.Map(to, func(h procedure.Holder) Message {
 		m.To = h
 		return m
 	})

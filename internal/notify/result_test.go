@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/procedure/slicex"
 )
 
 func TestOnlyTheApplicantReadsTheReasonAndOnlyInTheApp(t *testing.T) {
@@ -21,7 +22,7 @@ func TestOnlyTheApplicantReadsTheReasonAndOnlyInTheApp(t *testing.T) {
 	tick := notify.Tick{Channels: []notify.Channel{notify.Mail}}
 	textsFor := func(user string) []string {
 		list := notify.FanOut(m, notify.Person{User: user}, choice, notify.DefaultRoute(m.Kind), notify.Letter{}, tick)
-		return procedure.Map(list, func(d notify.Delivery) string { return d.Text })
+		return slicex.Map(list, func(d notify.Delivery) string { return d.Text })
 	}
 	const hint = "理由请打开办件查看。"
 	require.Equal(t, []string{m.Refusal, hint}, textsFor("sun"))

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Template is the text of a kind of message. It may use these text/template actions: fields, if, and range over
@@ -332,7 +333,7 @@ func truncate(s string, most int) string {
 
 // FieldsOf returns the template data of a message to a recipient.
 func FieldsOf(m Message, p Person) Fields {
-	items := procedure.Map(m.Ending, func(e Ending) Fields { return Fields{Title: e.Name, Day: formatDay(e.Day)} })
+	items := slicex.Map(m.Ending, func(e Ending) Fields { return Fields{Title: e.Name, Day: formatDay(e.Day)} })
 	f := Fields{
 		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.titleWithGist(), Task: m.TaskTitle,
 		Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // FailedChildren reads what ChildDetector needs.
@@ -46,7 +47,7 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 			Cause: cause, Since: first.OpenedAt, Court: describeHolder(first.Holder), Unit: first.Holder.Unit,
 			Sentence: emphasisedSentence(procedure.ToneRed, what+"等 ", describeHolder(first.Holder), " 重新发起或者终止本件。"), Facts: map[string]string{"task": first.ID},
 		}
-		f.Cases = procedure.Map(same, func(t record.Task) Affected { return Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID} })
+		f.Cases = slicex.Map(same, func(t record.Task) Affected { return Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID} })
 		found = append(found, f)
 	}
 	return found, nil

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // slowEngine uses up a sweep's share of the test's own clock with each answer.
@@ -21,7 +22,7 @@ const slowPage = fewOpen + 1
 func (e slowEngine) OpenPage(ctx context.Context, token []byte) (page []record.Opened, next []byte, _ error) {
 	<-time.After(sampleTime + time.Second)
 	all, _, err := e.world.OpenPage(ctx, nil)
-	page = procedure.Filter(all, func(o record.Opened) bool { return o.Case > string(token) })
+	page = slicex.Filter(all, func(o record.Opened) bool { return o.Case > string(token) })
 	if len(page) <= slowPage {
 		return page, nil, err
 	}
@@ -88,7 +89,7 @@ func TestOversized_ContinuesInTheNextSweep(t *testing.T) {
 		}
 		d := OversizedDetector{Inspector: slowEngine{w.world}, Record: w, Titles: w, Next: &w.next}
 		for _, want := range [][]string{{"a", "c"}, {"b", "c"}, {"c"}} {
-			require.Equal(t, want, procedure.Map(detect(t, d, morning), func(f Finding) string { return f.Cause }))
+			require.Equal(t, want, slicex.Map(detect(t, d, morning), func(f Finding) string { return f.Cause }))
 			w.runs = []Run{{Kind: Oversized, At: morning, LastOK: new(morning)}}
 		}
 	})

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Differing detects cases that are open in the engine but not in the store, or the reverse, and those of which one side lacks events. With few open cases it
@@ -125,14 +126,14 @@ func isOfOneCase(cause string) bool { return cause != causeRest && cause != caus
 
 // selectRechecked returns those of the known causes that every sweep compares again.
 func selectRechecked(known []string) []string {
-	numbers := procedure.Filter(known, isOfOneCase)
+	numbers := slicex.Filter(known, isOfOneCase)
 	return numbers[:min(len(numbers), maxDiffering)]
 }
 
 // listUnchecked returns the known causes about which only a finished comparison can tell.
 func listUnchecked(known []string) []Finding {
 	rechecked := selectRechecked(known)
-	return procedure.FilterMap(known, func(cause string) (Finding, bool) {
+	return slicex.FilterMap(known, func(cause string) (Finding, bool) {
 		return Finding{Cause: cause, Unchecked: true}, !slices.Contains(rechecked, cause)
 	})
 }
@@ -157,7 +158,7 @@ const fewOpen = 2000
 // with or without success. These minutes avoid the full hour, when reminders keep the engine busy.
 func isThoroughDue(now time.Time, runs []Run, kind Kind) bool {
 	const every, offset = 30 * time.Minute, 15 * time.Minute
-	last := procedure.First(runs, func(r Run) bool { return r.Kind == kind })
+	last := slicex.First(runs, func(r Run) bool { return r.Kind == kind })
 	return last.At.Before(now.Add(-offset).Truncate(every).Add(offset))
 }
 

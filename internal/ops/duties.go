@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // FactDuty is the key of Finding.Facts that marks the incident of a duty. No remedy applies to it, since remedies act on tasks.
@@ -32,7 +33,7 @@ func (s *Sweep) readDuties(ctx context.Context, now time.Time) (duties awaited.D
 
 // addDutyFindings adds to a detector's findings the duties that have the same kind of problem.
 func addDutyFindings(found []Finding, kind Kind, duties awaited.DutyBatch, now time.Time) []Finding {
-	listed := procedure.Index(found, func(f Finding) (string, bool) { return f.Cause, true })
+	listed := slicex.Index(found, func(f Finding) (string, bool) { return f.Cause, true })
 	for _, district := range sortedKeys(duties.ByDistrict) {
 		for _, d := range duties.ByDistrict[district] {
 			if classifyDuty(d, now) != kind || listed[d.Task] || listed[d.Cause()] {

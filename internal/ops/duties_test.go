@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {
@@ -30,7 +31,7 @@ func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {
 	tasks = []Finding{{Cause: "task"}}
 	s.Duties = func(context.Context) (awaited.DutyBatch, error) { return awaited.DutyBatch{}, errors.New("unreadable") }
 	require.NoError(t, s.Run(t.Context()))
-	open := procedure.FilterMap(k.known[Silent], func(i Incident) (string, bool) { return i.Cause, i.State == Open })
+	open := slicex.FilterMap(k.known[Silent], func(i Incident) (string, bool) { return i.Cause, i.State == Open })
 	require.Equal(t, []string{"duty/k", "task"}, open)
 	require.Equal(t, "unreadable", k.known[Sweeping][0].Facts["error"])
 }

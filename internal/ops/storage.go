@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Only a server has the folders and the settings of backups, but a worker runs the sweep. So each server keeps what it sees in
@@ -64,7 +65,7 @@ func (d StorageDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, er
 	if err != nil {
 		return nil, err
 	}
-	return procedure.Map(sortedKeys(troubles), func(cause string) Finding {
+	return slicex.Map(sortedKeys(troubles), func(cause string) Finding {
 		return Finding{Cause: cause, Court: technicians, Sentence: plainSentence(troubles[cause], procedure.ToneRed)}
 	}), nil
 }

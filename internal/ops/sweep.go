@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // IncidentStore stores incidents.
@@ -100,7 +101,7 @@ func noChanges([]Incident) []Change { return nil }
 func (s *Sweep) saveFindings(ctx context.Context, run Run, found []Finding, isUnread func(Incident) bool) error {
 	isChecked := func(i Incident) bool { return !isUnread(i) || hasCause(found, i.Cause) }
 	err := s.Store.Fold(ctx, run.Kind, run.At.Add(-reopenWindow), run, func(known []Incident) []Change {
-		return Merge(run.Kind, procedure.Filter(known, isChecked), found, run.At)
+		return Merge(run.Kind, slicex.Filter(known, isChecked), found, run.At)
 	})
 	if err != nil {
 		return fmt.Errorf("fold %s: %w", run.Kind, err)

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // UnmannedTask is a task that nobody can act on.
@@ -103,7 +104,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 		who, why = first.Holder.Title(), "已不在原岗位"
 	case len(units) > 1:
 		paths := sortedKeys(units)
-		names := procedure.Map(paths, func(path string) string { return units[path] })
+		names := slicex.Map(paths, func(path string) string { return units[path] })
 		f.Court, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
 		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
 		who = f.Court + "的「" + first.Holder.PostTitle() + "」岗位"

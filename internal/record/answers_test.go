@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestOnlyAnswersThatStandAndPrevailAreDecisive(t *testing.T) {
@@ -25,6 +26,6 @@ func TestOnlyAnswersThatStandAndPrevailAreDecisive(t *testing.T) {
 		"taken back":       {says("甲", procedure.Agree), event(procedure.TaskReopened, "甲", procedure.Tasked{Task: "甲"}), says("乙", procedure.Agree), left},
 		"an earlier round": {says("甲", procedure.Agree), left, says("乙", procedure.Agree), left},
 	} {
-		require.Equal(t, []string{"乙"}, procedure.Map(DecisiveAnswers(events, "review", nil), func(a StageAnswer) string { return a.Event.Actor.Name }), name)
+		require.Equal(t, []string{"乙"}, slicex.Map(DecisiveAnswers(events, "review", nil), func(a StageAnswer) string { return a.Event.Actor.Name }), name)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Connection is another system that the steps of a district's definitions call, or wait for. Definitions refer to it by its name, which
@@ -22,7 +23,7 @@ type Connection struct {
 
 // FindConnection returns the first connection with a name.
 func FindConnection(all []Connection, name string) (Connection, bool) {
-	return procedure.Find(all, func(c Connection) bool { return c.Name == name })
+	return slicex.Find(all, func(c Connection) bool { return c.Name == name })
 }
 
 // ErrConnectionChanged returns the refusal of a change to a connection that somebody else has changed meanwhile.

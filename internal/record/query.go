@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Page is a page of a list with the cursor of the next.
@@ -35,7 +36,7 @@ func ConfinedArea(path string) string { return "!" + path }
 
 // Areas returns the names of the areas whose cases g sees: its paths, and the confined areas that it oversees.
 func (g Grant) Areas() []string {
-	return slices.Concat(g.Paths, procedure.Map(g.Confined, ConfinedArea))
+	return slices.Concat(g.Paths, slicex.Map(g.Confined, ConfinedArea))
 }
 
 // SameLimits reports whether two grants are limited to the same procedures and have the same exclusions.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Placement is where an appointment stands within its unit.
@@ -92,7 +93,7 @@ func (r Ranks) LeaderAbove(user, unit, above string) (Post, bool) {
 			return own, own.User != user
 		}
 		if !found {
-			next, found = procedure.Find(r, func(p Post) bool { return p.Unit == unit && p.Role == procedure.CommunityDirector })
+			next, found = slicex.Find(r, func(p Post) bool { return p.Unit == unit && p.Role == procedure.CommunityDirector })
 		}
 		if !found || slices.Contains(seen, next.User) {
 			return Post{}, false
@@ -165,8 +166,8 @@ func (r Ranks) officeHead(user, unit string) (head Post, found bool) {
 // askedPost returns the post in which a user is asked: one in unit if he has any there.
 func (r Ranks) askedPost(user, unit string) (Post, bool) {
 	canAct := func(p Post) bool { return p.User == user && CanBeAsked(p.Role) }
-	if p, found := procedure.Find(r, func(p Post) bool { return canAct(p) && p.Unit == unit }); found {
+	if p, found := slicex.Find(r, func(p Post) bool { return canAct(p) && p.Unit == unit }); found {
 		return p, true
 	}
-	return procedure.Find(r, canAct)
+	return slicex.Find(r, canAct)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // streetSuffix ends the full name of a street. Notices name the street without it.
@@ -17,7 +18,7 @@ const streetSuffix = "办事处"
 // Renamer returns a replacer that turns the names which units have had since a moment into their present names. typed lists texts that
 // users entered (an address, a supplier). The replacer keeps these, and other units' names, if they merely contain a former name.
 func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
-	names := procedure.Index(units, func(u Unit) (string, string) { return u.Name, u.Name })
+	names := slicex.Index(units, func(u Unit) (string, string) { return u.Name, u.Name })
 	for _, u := range units {
 		for _, f := range u.Former {
 			if f.Name != u.Name && !f.Until.Before(since) {

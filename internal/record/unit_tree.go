@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Tree holds all units by code.
@@ -12,7 +13,7 @@ type Tree map[string]Unit
 
 // TreeOf indexes units by code.
 func TreeOf(units []Unit) Tree {
-	return procedure.Index(units, func(u Unit) (string, Unit) { return u.Code, u })
+	return slicex.Index(units, func(u Unit) (string, Unit) { return u.Code, u })
 }
 
 // Successor returns the code of the unit into which the unit code was merged, or code itself if that unit was not merged.

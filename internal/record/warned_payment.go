@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // WarnedPayment is a payment that went ahead despite a warning, or an advance whose case has ended without an approval.
@@ -21,6 +22,6 @@ type WarnedPayment struct {
 
 // ReasonOf joins the doubts among some findings to the reason of a WarnedPayment. It is empty if there are none.
 func ReasonOf(found []procedure.Finding) string {
-	doubts := procedure.FilterMap(found, func(f procedure.Finding) (string, bool) { return strings.TrimSuffix(f.Message, "。"), f.Doubt })
+	doubts := slicex.FilterMap(found, func(f procedure.Finding) (string, bool) { return strings.TrimSuffix(f.Message, "。"), f.Doubt })
 	return strings.Join(doubts, "；")
 }

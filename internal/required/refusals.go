@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // unchangedCodes refuse a form that changes nothing. Any field would mend that, so they require none.
@@ -21,7 +22,7 @@ func refusalsIn(found []procedure.Finding) refusals {
 
 // about returns the first refusal that names a path. One that refuses the matter itself asks for no value.
 func (r refusals) about(path string) (procedure.Finding, bool) {
-	return procedure.Find(r, func(f procedure.Finding) bool { return f.Field == path && !f.Stops })
+	return slicex.Find(r, func(f procedure.Finding) bool { return f.Field == path && !f.Stops })
 }
 
 // within returns the refusals that name a field, or something inside it.

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 const offersSchema = `{"properties": {
@@ -70,7 +71,7 @@ func TestMark(t *testing.T) {
 			marks, err := Form{Schema: []byte(offersSchema), Values: []byte(c.values), Check: checkOffers}.Mark(offersFields)
 			require.NoError(t, err)
 
-			missing := procedure.Map(marks.Missing, func(f procedure.Finding) string { return f.Field })
+			missing := slicex.Map(marks.Missing, func(f procedure.Finding) string { return f.Field })
 			require.ElementsMatch(t, strings.Fields(c.required), marks.Required)
 			require.ElementsMatch(t, strings.Fields(c.missing), missing)
 		})

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -289,7 +290,7 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 
 func codes(found []procedure.Finding) []string {
 	found = slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return f.Level == procedure.Fine })
-	return procedure.Map(found, func(f procedure.Finding) string { return f.Code })
+	return slicex.Map(found, func(f procedure.Finding) string { return f.Code })
 }
 
 func TestTheApplicantMayNameAnEarlierDay(t *testing.T) {

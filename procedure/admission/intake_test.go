@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // records is what the intake reads of a district.
@@ -30,7 +31,7 @@ func (records) Calendar(context.Context, string) (*calendar.Calendar, error) {
 }
 
 func (records) Holders(_ context.Context, q procedure.HolderQuery) ([]procedure.Holder, error) {
-	return procedure.Map(q.Communities, func(code string) procedure.Holder { return procedure.Holder{UnitName: code} }), nil
+	return slicex.Map(q.Communities, func(code string) procedure.Holder { return procedure.Holder{UnitName: code} }), nil
 }
 
 func (records) UnitsAt(context.Context, string, procedure.Level) ([]string, error) {
@@ -38,11 +39,11 @@ func (records) UnitsAt(context.Context, string, procedure.Level) ([]string, erro
 }
 
 func (records) UnitNames(_ context.Context, codes ...string) ([]string, error) {
-	return procedure.Map(codes, func(code string) string { return "单位" + code }), nil
+	return slicex.Map(codes, func(code string) string { return "单位" + code }), nil
 }
 
 func (r records) Successors(_ context.Context, codes ...string) ([]string, error) {
-	return procedure.Map(codes, func(code string) string { return cmp.Or(r.merged[code], code) }), nil
+	return slicex.Map(codes, func(code string) string { return cmp.Or(r.merged[code], code) }), nil
 }
 
 func (r records) CurrentList(context.Context, string) (procedure.List, error) {
@@ -126,7 +127,7 @@ func TestTheTimetableCountsTheDecisionFromTheAcceptanceAndFundsBeforeTheStart(t 
 	require.Equal(t, []string{
 		"formal-review 2026-11-05", "street-hearing 2026-11-12", "community-hearing 2026-11-12", "joint-review 2026-11-26",
 		"decision 2026-11-26", "publication 2026-12-03", "funding 2026-12-14",
-	}, procedure.Map(check.Plan, func(s procedure.PlanStep) string { return s.Stage + " " + s.DueDay }))
+	}, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Stage + " " + s.DueDay }))
 	require.Equal(t, []string{"0101"}, check.Plan[2].Who, "an unknown community is not heard")
 	require.Equal(t, &procedure.Money{PerCommunityFen: 1200_00, TotalFen: 2400_00}, check.Money)
 	require.Nil(t, check.Derived)

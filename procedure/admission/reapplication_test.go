@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // afterRejection returns a district in which the joint meeting has rejected application() as ZR-1, which has this many reapplications.
@@ -133,7 +134,7 @@ func TestThreeAlikeRejectionsAreNamedIfTheyAreOwnOrShareACommunity(t *testing.T)
 		{Number: "ZR-5", Form: elsewhere}, {Number: "ZR-4", Own: true, Form: elsewhere}, {Number: "ZR-3", Form: application()},
 		{Number: "ZR-2", Own: true}, {Number: "ZR-1", Own: true},
 	}})
-	require.Equal(t, procedure.Map([]string{"ZR-4", "ZR-3", "ZR-2"}, func(number string) string {
+	require.Equal(t, slicex.Map([]string{"ZR-4", "ZR-3", "ZR-2"}, func(number string) string {
 		return "warn admission.rejected_alike title 申请过相近的工作，联席会议不予准入：" + number + "。请核对是不是同一件事"
 	}), objections(k.Findings))
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // State is what the events of an admission say.
@@ -85,7 +86,7 @@ func (s *State) applyDecision(a procedure.TaskAnswer) {
 
 // Conditions returns the terms on which the joint meeting admitted the matter, one on each line.
 func (s State) Conditions() string {
-	terms := procedure.FilterMap(s.decisions, func(a procedure.TaskAnswer) (string, bool) {
+	terms := slicex.FilterMap(s.decisions, func(a procedure.TaskAnswer) (string, bool) {
 		return a.Note, a.Answer == procedure.AgreeIf && a.Note != ""
 	})
 	return strings.Join(terms, "\n")

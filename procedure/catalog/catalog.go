@@ -24,6 +24,7 @@ import (
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
+	"gongzhi/procedure/slicex"
 )
 
 // The names of the features (features).
@@ -107,17 +108,17 @@ func PurchaseHooks(r Reads) map[procedure.Kind]purchasing.Hooks {
 
 // All returns the procedures in the order of the catalogue.
 func All() []procedure.Procedure {
-	return procedure.Map(entries(nil), func(e entry) procedure.Procedure { return e.procedure() })
+	return slicex.Map(entries(nil), func(e entry) procedure.Procedure { return e.procedure() })
 }
 
 // Intakes returns the intake of each procedure, by kind. If r is nil, only intake functions that read no data may be called.
 func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
-	return procedure.Index(entries(r), func(e entry) (procedure.Kind, procedure.Intake) { return e.procedure().Kind, e.intake })
+	return slicex.Index(entries(r), func(e entry) (procedure.Kind, procedure.Intake) { return e.procedure().Kind, e.intake })
 }
 
 // Find finds a procedure by its kind.
 func Find(kind procedure.Kind) (procedure.Procedure, bool) {
-	return procedure.Find(All(), func(p procedure.Procedure) bool { return p.Kind == kind })
+	return slicex.Find(All(), func(p procedure.Procedure) bool { return p.Kind == kind })
 }
 
 // Features returns, by kind, the feature without which a procedure cannot run. Procedures that need none are left out.

@@ -22,6 +22,7 @@ import (
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/grant/project"
 	"gongzhi/procedure/purchase/small"
+	"gongzhi/procedure/slicex"
 )
 
 // A procedure names its fields and stages in many lists, as strings. These tests compare the lists with the form and
@@ -64,8 +65,8 @@ func compareDeclarations(p procedure.Procedure, intake procedure.Intake) *subjec
 
 func listTriggers(r procedure.CorrectionRules) []procedure.Trigger {
 	return slices.Concat(
-		procedure.Map(r.Consequences, func(c procedure.Consequence) procedure.Trigger { return c.Trigger }),
-		procedure.Map(r.Finals, func(f procedure.Final) procedure.Trigger { return f.Trigger }))
+		slicex.Map(r.Consequences, func(c procedure.Consequence) procedure.Trigger { return c.Trigger }),
+		slicex.Map(r.Finals, func(f procedure.Final) procedure.Trigger { return f.Trigger }))
 }
 
 // listFieldNames returns the names of fields that the procedure declares, by the list that has them.

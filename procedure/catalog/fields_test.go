@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 var update = flag.Bool("update", false, "write the tables in testdata/fields anew")
@@ -43,7 +44,7 @@ func describeFields(p procedure.Procedure, intake procedure.Intake) string {
 // listFieldRows returns a row for each field of the form, and for each fact that a trigger names.
 func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []string) {
 	addRow := func(name string, cells ...[]string) {
-		texts := procedure.Map(cells, func(cell []string) string { return strings.Join(cell, "; ") })
+		texts := slicex.Map(cells, func(cell []string) string { return strings.Join(cell, "; ") })
 		rows = append(rows, "| "+name+" | "+strings.Join(texts, " | ")+" |\n")
 	}
 	titles, _ := p.Fields()

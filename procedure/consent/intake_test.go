@@ -14,6 +14,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -155,7 +156,7 @@ func TestAVoteOnAPlatformHasNoVotingPeriodInItsTimetable(t *testing.T) {
 		form.Platform = platform
 		check, err := Intake(community{}).Check(t.Context(), encode(t, form), filerIn(procedure.OwnersCommittee), day("2026-09-07").Start())
 		require.NoError(t, err)
-		require.Equal(t, want, procedure.Map(check.Plan, func(s procedure.PlanStep) string { return s.Title }))
+		require.Equal(t, want, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Title }))
 		require.Equal(t, []string{string(procedure.OwnersCommittee)}, check.Plan[len(want)-1].Who, "the filer organises")
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -80,7 +81,7 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	case proposers[f.Proposer] == "":
 		return say(procedure.Block, "consent.proposer", "proposer", "请选择提议人。")
 	case allowed != nil && !slices.Contains(allowed, f.Proposer):
-		names := procedure.Map(allowed, func(by string) string { return proposers[by] })
+		names := slicex.Map(allowed, func(by string) string { return proposers[by] })
 		return say(procedure.Block, "consent.proposer", "proposer", "这种表决的提议人可以是："+strings.Join(names, "；")+"。")
 	case f.Proposer != ByPetition && (f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != ""):
 		return say(procedure.Block, "consent.petition", "proposer", "联名的人数和面积只在业主联名提议时填写。")

@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // corrections returns what follows when a value of a convention's revision is corrected. The whole revision is one section.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Enclosures: map[string]string{NoticeOpinions: "text", NoticeAdopted: "text"},
-		Sections:   [][]string{procedure.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })},
+		Sections:   [][]string{slicex.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })},
 		Consequences: []procedure.Consequence{
 			{ // other people are invited, and get the full period of notice
 				Trigger: procedure.Trigger{Fields: []string{"body"}, Once: needsNewNotice},

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -34,7 +35,7 @@ var (
 )
 
 func joinNames(people []Person) string {
-	return strings.Join(procedure.Map(people, func(p Person) string { return p.Name }), "、")
+	return strings.Join(slicex.Map(people, func(p Person) string { return p.Name }), "、")
 }
 
 // checkVetted blocks candidates and newly withdrawn people who were not vetted, and candidates who fail checkUnchanged.

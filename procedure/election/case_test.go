@@ -17,6 +17,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -143,7 +144,7 @@ func (c *testCase) StruckOff(_ context.Context, _ string, names []string) ([]ele
 }
 
 func linesNamed(lines []electing.RollLine, names []string) []electing.RollLine {
-	bare := procedure.Map(names, identity.BareName)
+	bare := slicex.Map(names, identity.BareName)
 	return slices.DeleteFunc(slices.Clone(lines), func(l electing.RollLine) bool { return !slices.Contains(bare, l.Name) })
 }
 
@@ -156,7 +157,7 @@ func list(names string) []string { return strings.Fields(names) }
 
 // people returns nominees. The first character of a name gives the office, and 委戊 is the only woman.
 func people(names string) []Person {
-	return procedure.Map(list(names), func(name string) Person {
+	return slicex.Map(list(names), func(name string) Person {
 		office := map[rune]rules.Office{'主': rules.Chair, '副': rules.ViceChair}[[]rune(name)[0]]
 		p := Person{Name: name, Office: cmp.Or(office, rules.Member), Sex: "male", By: ByParty}
 		if name == "委戊" {
@@ -349,7 +350,7 @@ func (c *testCase) brief(stage procedure.Stage) procedure.Brief {
 // reviewText returns the findings and the rows of the street's review, one on each line.
 func (c *testCase) reviewText() string {
 	b := c.brief(Review)
-	lines := procedure.Map(b.Findings, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
+	lines := slicex.Map(b.Findings, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
 	for _, table := range b.Tables {
 		for _, row := range table.Rows {
 			lines = append(lines, strings.Join(row.Cells, " "))
@@ -362,7 +363,7 @@ func (c *testCase) choices(name string) []string {
 	c.t.Helper()
 	lists, err := Hooks(c).Choices(c.t.Context(), caseNumber, c.form)
 	require.NoError(c.t, err)
-	return procedure.Map(lists[name], func(choice electing.Choice) string { return choice.Name })
+	return slicex.Map(lists[name], func(choice electing.Choice) string { return choice.Name })
 }
 
 func (c *testCase) locked(stage procedure.Stage) []string {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // BallotFinals returns the points of no return for what a paper ballot takes from the form. hooks are those of its procedure.
@@ -52,7 +53,7 @@ type ballotReader struct{ electing.Hooks }
 func (r ballotReader) changesPaper(p procedure.Progress) bool {
 	paper := func(form []byte) any {
 		e, stations, _ := r.Elect(form, p.Pinned.Figures) // an unreadable form is refused by its check
-		return []any{e.Mode, e.Contests, e.Seated, procedure.Map(stations, func(s electing.Station) string { return s.Name })}
+		return []any{e.Mode, e.Contests, e.Seated, slicex.Map(stations, func(s electing.Station) string { return s.Name })}
 	}
 	wasUsed := func(e procedure.StageEntry) bool { return e.Stage == Count.Name && changesAt(p, e.Form, paper) }
 	return slices.ContainsFunc(p.Entries, wasUsed) || isCounting(p) && changesAt(p, p.Form, paper)

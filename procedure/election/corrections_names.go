@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -26,7 +27,7 @@ func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p proce
 		if indexOfPerson(after, was) >= 0 || indexOfPerson(readForm(vetting.Form).People, was) < 0 {
 			continue
 		}
-		lines, err := i.Namesakes(ctx, number, append(procedure.Map(added, Person.typedName), was.Name))
+		lines, err := i.Namesakes(ctx, number, append(slicex.Map(added, Person.typedName), was.Name))
 		if err != nil {
 			return err
 		}

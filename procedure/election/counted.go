@@ -3,8 +3,8 @@ package election
 import (
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -16,7 +16,7 @@ func (c *tally) winners() []string {
 	if c == nil {
 		return nil
 	}
-	return procedure.FilterMap(c.Result.Seated, func(s rules.Seated) (string, bool) { return s.Name, !s.Sitting })
+	return slicex.FilterMap(c.Result.Seated, func(s rules.Seated) (string, bool) { return s.Name, !s.Sitting })
 }
 
 // nextBallotHasAllCandidates reports whether the next ballot is the first, or repeats one with too low a turnout.

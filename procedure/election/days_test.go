@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -62,7 +63,7 @@ func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 func TestWindows_RunFromALateNotice(t *testing.T) {
 	t.Parallel()
 	dates := func(f Facts, keys string) []string {
-		return procedure.Map(list(keys), func(key string) string { return f.Days[key].String()[5:] })
+		return slicex.Map(list(keys), func(key string) string { return f.Days[key].String()[5:] })
 	}
 	c := newCase(t).on("2026-11-02")
 	late := c.facts(Roll, func(f *Form) { f.Voters = 1000 })

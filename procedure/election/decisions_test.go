@@ -6,13 +6,14 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
 // failing finds one person unfit, unless the name is empty, and the others fit.
 func failing(name, others string) edit {
 	return func(f *Form) {
-		f.Checks = procedure.Map(list(others), func(other string) Decision { return Decision{Name: other, Result: fit} })
+		f.Checks = slicex.Map(list(others), func(other string) Decision { return Decision{Name: other, Result: fit} })
 		if name != "" {
 			f.Checks = append(f.Checks, Decision{Name: name, Result: unfit, Ground: "convicted", Reason: "判决书"})
 		}

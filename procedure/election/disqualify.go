@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -166,7 +167,7 @@ func (f Form) disqualificationBody(what string, s State) blocks.Body {
 	if what == NoticeDisqualifiedLate {
 		return body
 	}
-	listed := func(of Form) []string { return procedure.Map(of.People, func(p Person) string { return p.Name }) }
+	listed := func(of Form) []string { return slicex.Map(of.People, func(p Person) string { return p.Name }) }
 	body = blocks.Join(body, blocks.NamesRow("不再递补", except(listed(before), slices.Concat(listed(f), f.Disqualified))))
 	body = blocks.Join(body, f.nextBallotRows(what, s.last))
 	if s.last.nextBallotHasAllCandidates() && slices.ContainsFunc(f.contests(), rules.Contest.Short) {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -62,7 +63,7 @@ func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorat
 	mentions := k.form.mentions()
 	lines := rollLinesFromMentions(mentions)
 	if voters > 0 {
-		names := procedure.Map(mentions, func(m mention) string { return m.name })
+		names := slicex.Map(mentions, func(m mention) string { return m.name })
 		if lines, err = rolls.Namesakes(ctx, k.number, names); err != nil {
 			return err
 		}
@@ -138,7 +139,7 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 
 // reportNotOnRoll warns of nominees or parties to a proxy who are not on the roll. In the mode AllVoters it blocks such a proxy instead.
 func (k *checker) reportNotOnRoll(field string, strangers []mention) {
-	names := procedure.Map(strangers, func(m mention) string { return m.name })
+	names := slicex.Map(strangers, func(m mention) string { return m.name })
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
@@ -163,7 +164,7 @@ func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franch
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
 	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Partial: f.Partial, Places: PlacesOf(f.Stations),
 		Months: pack.Figures["worker_months"].Value, Residence: pack.Figures[electing.ResidenceFigure].Value}
-	of.Proxies = procedure.Map(f.Proxies, func(p Proxy) electing.Proxy { return electing.Proxy(p) })
-	of.Nominees = procedure.Map(f.People, func(p Person) electing.RollLine { return electing.RollLine{No: p.No, Name: p.typedName()} })
+	of.Proxies = slicex.Map(f.Proxies, func(p Proxy) electing.Proxy { return electing.Proxy(p) })
+	of.Nominees = slicex.Map(f.People, func(p Person) electing.RollLine { return electing.RollLine{No: p.No, Name: p.typedName()} })
 	return of, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -55,7 +56,7 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	c := fileCase(t, 2, nil).submit(Roll, func(f *Form) { f.Voters, f.Representatives, f.People = 2, list("代甲 代乙"), people("主甲") })
 	striking := func(ground, names string) edit {
 		return func(f *Form) {
-			f.StruckVoters = procedure.Map(list(names), func(name string) StruckVoter { return StruckVoter{Name: name, Ground: ground} })
+			f.StruckVoters = slicex.Map(list(names), func(name string) StruckVoter { return StruckVoter{Name: name, Ground: ground} })
 		}
 	}
 	assert.Empty(t, c.locked(CorrectRoll))

@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // The figures of the rule pack for incidents at polling stations. No law was found for any of them.
@@ -56,7 +57,7 @@ func (i Incidents) AllStations(announced []Station) []Station {
 }
 
 func stationNames(stations []Station) []string {
-	return procedure.Map(stations, func(s Station) string { return s.Name })
+	return slicex.Map(stations, func(s Station) string { return s.Name })
 }
 
 var districtOffice = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
@@ -119,7 +120,7 @@ func IncidentStages() []procedure.Stage {
 func IsIncident(name string) bool { return findIncidentStage(name).Name != "" }
 
 func findIncidentStage(name string) procedure.Stage {
-	return procedure.First(IncidentStages(), func(s procedure.Stage) bool { return s.Name == name })
+	return slicex.First(IncidentStages(), func(s procedure.Stage) bool { return s.Name == name })
 }
 
 // Decided is a decision about polling stations as the workflow gets it in the facts: what to do, and its notice without the reason.

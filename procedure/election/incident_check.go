@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -117,7 +118,7 @@ func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.
 func (k *incidentChecker) today() calendar.Date { return calendar.DateOf(k.now) }
 
 func (k *incidentChecker) stationsInState(states ...electing.BoxState) []string {
-	return procedure.FilterMap(k.poll.Boxes, func(b electing.BallotBox) (string, bool) {
+	return slicex.FilterMap(k.poll.Boxes, func(b electing.BallotBox) (string, bool) {
 		return b.Name, slices.Contains(states, b.State)
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // IncidentReads is the read access needed to word a decision about polling stations.
@@ -34,7 +35,7 @@ func (f Facts) Heading() Heading {
 // SetAsideNotice returns the notice that the later ballots are void, because a recount has changed the result of ballot.
 func (h Heading) SetAsideNotice(ballot int, later []int) procedure.Posted {
 	text := fmt.Sprintf("计票单重新录入以后，第 %d 次投票的结果已经改变。经街道决定，按原来的结果举行的第 %s 次投票作废，其中的选票不产生结果。",
-		ballot, strings.Join(procedure.Map(later, strconv.Itoa), "、"))
+		ballot, strings.Join(slicex.Map(later, strconv.Itoa), "、"))
 	return h.streetNotice(electing.NoticeSetAside, "投票作废公告", text)
 }
 

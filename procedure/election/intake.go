@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -222,6 +223,6 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 		return Facts{}, err
 	}
 	facts.OvermarkVoidsAll, facts.DualVoidsAll = rule.OvermarkVoidsAll, rule.DualVoidsAll
-	facts.Mobile = procedure.Count(f.Stations, func(s Station) bool { return s.Mobile > 0 })
+	facts.Mobile = slicex.Count(f.Stations, func(s Station) bool { return s.Mobile > 0 })
 	return facts, nil
 }

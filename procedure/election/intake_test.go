@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
@@ -98,7 +99,7 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		{with(func(f *Facts) { f.Decided = &Decided{Notice: procedure.Posted{What: "box"}} }), VoidBox, procedure.Abandon, ""},
 	} {
 		posted := tc.facts.announce(tc.stage.Name, tc.answer, procedure.NoticeInputs{})
-		got := procedure.Map(posted, func(n procedure.Posted) string { return n.What })
+		got := slicex.Map(posted, func(n procedure.Posted) string { return n.What })
 		assert.Equal(t, tc.want, strings.Join(got, " "), "%s %s", tc.stage.Name, tc.answer)
 	}
 	assert.Contains(t, whats(with(func(f *Facts) { f.Voided = true }), WriteInVetting.Name, procedure.Agree), NoticeBarred)
@@ -112,7 +113,7 @@ func TestSeries_NamesTheStageThatPublishesEachNotice(t *testing.T) {
 		require.NoError(t, err)
 		series, err := listNoticeSeries(raw)
 		require.NoError(t, err)
-		stages := procedure.Map(list("nomination nominees place corrected"), func(what string) string {
+		stages := slicex.Map(list("nomination nominees place corrected"), func(what string) string {
 			return series[slices.IndexFunc(series, func(i electing.Issue) bool { return i.What == what })].Stage
 		})
 		assert.Equal(t, list(want), stages)

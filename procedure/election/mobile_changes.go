@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // After its notice a mobile box gains the voters who are added, and loses those who are struck off the roll.
@@ -121,15 +122,15 @@ func (f Form) countStruck(ctx context.Context, r Records, number string, names [
 		return 0, err
 	}
 	if imported == 0 {
-		return procedure.Count(names, f.isStruckOnPaper), nil
+		return slicex.Count(names, f.isStruckOnPaper), nil
 	}
 	lines, err := r.Namesakes(ctx, number, names)
-	return procedure.Count(names, func(name string) bool { return !isVoterAmong(lines, name) }), err
+	return slicex.Count(names, func(name string) bool { return !isVoterAmong(lines, name) }), err
 }
 
 // isStruckOnPaper reports whether a named voter of a mobile box was struck off a roll that is kept on paper.
 func (f Form) isStruckOnPaper(name string) bool {
-	lines := procedure.Map(f.StruckVoters, func(v StruckVoter) electing.RollLine {
+	lines := slicex.Map(f.StruckVoters, func(v StruckVoter) electing.RollLine {
 		return electing.RollLine{No: electing.RollNumber(v.No), Name: v.Name}
 	})
 	return isVoterAmong(lines, name)

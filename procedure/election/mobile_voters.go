@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -50,7 +51,7 @@ func (k *checker) checkMobileVoters(ctx context.Context, r Records, h *history) 
 	roll, seen := electing.IndexRoll(lines), map[string]bool{}
 	var kept []string // they stay in the form even if they have left the roll
 	if k.stage == AddMobileVoters.Name {
-		kept = procedure.FlatMap(h.recorded.Stations, func(s Station) []string { return s.Voters })
+		kept = slicex.FlatMap(h.recorded.Stations, func(s Station) []string { return s.Voters })
 	}
 	for _, name := range names {
 		key := identity.FoldName(name)
@@ -77,7 +78,7 @@ func (k *checker) checkMobileProxies(ctx context.Context, r Records, _ *history)
 	if len(k.form.Proxies) == 0 || !slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
 		return nil
 	}
-	lines, err := r.Namesakes(ctx, k.number, procedure.Map(k.form.Proxies, func(p Proxy) string { return p.Voter }))
+	lines, err := r.Namesakes(ctx, k.number, slicex.Map(k.form.Proxies, func(p Proxy) string { return p.Voter }))
 	roll := electing.IndexRoll(lines)
 	for i, p := range k.form.Proxies {
 		voter := electing.RollLine{No: electing.RollNumber(p.VoterNo), Name: p.Voter}

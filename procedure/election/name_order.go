@@ -3,7 +3,7 @@ package election
 import (
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity/strokes"
 )
@@ -15,7 +15,7 @@ func (f Form) inBallotOrder(names []string) []string {
 
 // orderNote returns the sentence of a notice that says how the candidates are ordered.
 func (f Form) orderNote() string {
-	byVotes := procedure.FilterMap(f.offices(), func(c rules.Contest) (string, bool) {
+	byVotes := slicex.FilterMap(f.offices(), func(c rules.Contest) (string, bool) {
 		return c.Office.Label(), f.Preselected(c.Office)
 	})
 	switch len(byVotes) {

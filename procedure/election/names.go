@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -301,7 +302,7 @@ func Result(s electing.State) blocks.Body {
 		return nil
 	}
 	body := blocks.Join(resultChanges(s), outcomeBody(r.Result))
-	elected := procedure.Sum(r.Result.Offices, func(o rules.OfficeResult) int { return len(o.Elected) })
+	elected := slicex.Sum(r.Result.Offices, func(o rules.OfficeResult) int { return len(o.Elected) })
 	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
 		body = blocks.Join(body, r.seatRows())
 	}
@@ -370,7 +371,7 @@ func (c *tally) seatRows() blocks.Body {
 		}
 		seated = append(seated, s.Office.Label()+s.Name)
 	}
-	open := procedure.Map(c.Open, func(o rules.Contest) string { return fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats) })
+	open := slicex.Map(c.Open, func(o rules.Contest) string { return fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats) })
 	for _, s := range c.Result.Left {
 		if s.Sitting {
 			open = append(open, fmt.Sprintf("%s缺 1 人（%s改任）", s.Office.Label(), s.Name))

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -39,7 +40,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	if r.Election, err = f.Election(r.Figures); err != nil {
 		return r, err
 	}
-	r.Preselected = procedure.FilterMap(r.Election.Contests, func(c rules.Contest) (rules.Office, bool) {
+	r.Preselected = slicex.FilterMap(r.Election.Contests, func(c rules.Contest) (rules.Office, bool) {
 		return c.Office, f.Preselected(c.Office)
 	})
 	if f.Mode != "" {
@@ -55,7 +56,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		}
 	}
 	r.Proxies = f.standingProxies()
-	r.Removals, r.StruckOnPaper = procedure.Map(s.listRemovals(f, events), removal.forPapers), len(f.StruckVoters)
+	r.Removals, r.StruckOnPaper = slicex.Map(s.listRemovals(f, events), removal.forPapers), len(f.StruckVoters)
 	r.RollChange, _ = s.describeRollChange(f)
 	r.Coming = f.comingBallot(s, r.Counts)
 	if r.Coming.Known() {

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -62,7 +63,7 @@ func TestStatistics_CountOnlyWhatIsSettled(t *testing.T) {
 		}
 		rows, err := reportFigures(form, done, imported)
 		require.NoError(t, err)
-		return strings.Join(procedure.Map(rows, func(r electing.Reported) string { return fmt.Sprint(r.Title, "=", r.Value) }), " ")
+		return strings.Join(slicex.Map(rows, func(r electing.Reported) string { return fmt.Sprint(r.Title, "=", r.Value) }), " ")
 	}
 	assert.Contains(t, report(0, Final), "正式候选人（人）=8 其中妇女=1 其中党员（已登记的）=2 候选人见面会= 投票站（个）= ")
 	assert.Contains(t, report(0, Place), "投票站（个）=2 流动票箱（个）=1 委托投票（人）= ")
@@ -118,7 +119,7 @@ func TestReopening_SaysWhyAndWhoLosesASeatWithALaterBallot(t *testing.T) {
 	assert.True(t, hasWords(ordered.Text, "第 2 次投票的选票重新清点…暂时封存"))
 
 	count := func(ballot int, winners string) electing.Count {
-		seated := procedure.Map(list(winners), func(name string) rules.Seated { return rules.Seated{Name: name} })
+		seated := slicex.Map(list(winners), func(name string) rules.Seated { return rules.Seated{Name: name} })
 		result := rules.ElectionResult{State: rules.ElectionValid, Seated: seated}
 		return electing.Count{Counted: procedure.Counted{Ballot: ballot}, Tally: &electing.Tally{Result: result}}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -84,7 +85,7 @@ func (f Form) declaredRelativeOf(p Person) string {
 			return o.Name
 		}
 	}
-	return procedure.First(f.Sitting, func(m Member) bool { return identity.SameName(m.Name, p.Relative) }).Name
+	return slicex.First(f.Sitting, func(m Member) bool { return identity.SameName(m.Name, p.Relative) }).Name
 }
 
 // rowField returns the field name for a finding about one row of a list. The console shows the finding at that row.

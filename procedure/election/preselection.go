@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -165,7 +165,7 @@ func (k *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 		}
 		rows[at].Votes, rows[at].Again, rows[at].Last = v.Votes, v.Again, v.Last
 	}
-	missing := procedure.FilterMap(rows, func(v PreVotes) (string, bool) { return v.Name, v.Votes == nil })
+	missing := slicex.FilterMap(rows, func(v PreVotes) (string, bool) { return v.Name, v.Votes == nil })
 	if len(missing) > 0 {
 		k.Block("election.pre_votes", "pre_votes", "请填写%s的得票，没有的填 0", strings.Join(missing, "、"))
 	}
@@ -306,7 +306,7 @@ func (f Form) preselectionResult() blocks.Body {
 	for _, c := range f.offices() {
 		ranked := slices.DeleteFunc(slices.Clone(f.PreVotes), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)
-		said := procedure.Map(ranked, PreVotes.String)
+		said := slicex.Map(ranked, PreVotes.String)
 		body = blocks.Join(body, blocks.NamesRow(c.Office.Label()+"得票", said))
 	}
 	return body

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // plan returns the schedule as of today, for another election day if one is given.
@@ -23,13 +24,13 @@ func (c *testCase) plan(other string) Plan {
 }
 
 func (c *testCase) planned() []string {
-	return procedure.Map(c.plan("").Steps, func(s Milestone) string { return s.Key })
+	return slicex.Map(c.plan("").Steps, func(s Milestone) string { return s.Key })
 }
 
 // marks says of each milestone whether the plan has it as done or open. "-" leaves that to its task.
 func (c *testCase) marks(keys string) string {
 	p := c.plan("")
-	return strings.Join(procedure.Map(list(keys), func(key string) string {
+	return strings.Join(slicex.Map(list(keys), func(key string) string {
 		if s, _ := p.Step(key); s.Done != nil {
 			return map[bool]string{true: "done", false: "open"}[*s.Done]
 		}
@@ -108,7 +109,7 @@ func TestNotice_SaysWhenItWasPostedOnPaperBefore(t *testing.T) {
 	c.expectNotice("nomination", "张贴日期：2026年10月28日")
 	assert.NotContains(t, c.notice(NoticeCommittee), "张贴日期")
 	p := c.plan("")
-	assert.Equal(t, list("2026-10-28 2026-11-05 2026-10-29 2026-11-03"), procedure.Map(list("roll objection nomination_from nomination_to"), func(key string) string {
+	assert.Equal(t, list("2026-10-28 2026-11-05 2026-10-29 2026-11-03"), slicex.Map(list("roll objection nomination_from nomination_to"), func(key string) string {
 		s, _ := p.Step(key)
 		return s.Day.String()
 	}), "periods end as if they had been announced only here")

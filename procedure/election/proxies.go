@@ -3,14 +3,14 @@ package election
 import (
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
 // standingProxies returns the form's proxies, without those that have lapsed by a change of a roll on paper.
 func (f Form) standingProxies() []electing.Proxy {
-	all := procedure.Map(f.Proxies, func(p Proxy) electing.Proxy { return electing.Proxy(p) })
+	all := slicex.Map(f.Proxies, func(p Proxy) electing.Proxy { return electing.Proxy(p) })
 	return electing.StandingProxies(all, f.Mode, f.namesStruckVoter)
 }
 

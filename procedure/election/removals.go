@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -146,7 +147,7 @@ func (f Form) findStruckPeople(ctx context.Context, rolls electing.Electorates, 
 	if f.Mode != rules.AllVoters || len(people) == 0 {
 		return nil, nil
 	}
-	names := procedure.Map(people, Person.typedName)
+	names := slicex.Map(people, Person.typedName)
 	listed, err := rolls.Namesakes(ctx, number, names)
 	if err != nil {
 		return nil, err
@@ -173,7 +174,7 @@ func (f Form) droppedNomineeRows(s State) blocks.Body {
 	vetted := func(names []string) []string { return except(names, Form{People: s.vetted}.notStanding(names)) }
 	var struck []string
 	if before := s.formBefore(Final); !before.needsPreselection(s.Pinned.Figures) {
-		struck = except(f.notStanding(procedure.Map(before.People, func(p Person) string { return p.Name })), f.namedRemovals())
+		struck = except(f.notStanding(slicex.Map(before.People, func(p Person) string { return p.Name })), f.namedRemovals())
 	}
 	return blocks.Join(
 		blocks.NamesRow("退出", vetted(except(f.Withdrawn, f.Died))),
@@ -220,7 +221,7 @@ func (r removal) forPapers() electing.Removal {
 // addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left without a ground.
 func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedure.Briefing, f Form, s State) error {
 	all := s.listRemovals(f, in.Events)
-	struck, err := f.findStruckPeople(ctx, i, in.Number, procedure.Map(all, func(r removal) Person { return r.Person }))
+	struck, err := f.findStruckPeople(ctx, i, in.Number, slicex.Map(all, func(r removal) Person { return r.Person }))
 	table := procedure.BriefTable{
 		Title:   fmt.Sprintf("被提名以后退出名单或者失去当选的 %d 人次", len(all)),
 		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "原因"}, {Title: "环节"}, {Title: "日期"}},

@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -106,11 +107,11 @@ func changedFigureRows(was, is electing.Tally) (rows blocks.Body) {
 }
 
 func findOfficeCount(sheet rules.CountSheet, office rules.Office) rules.OfficeCount {
-	return procedure.First(sheet.Offices, func(o rules.OfficeCount) bool { return o.Office == office })
+	return slicex.First(sheet.Offices, func(o rules.OfficeCount) bool { return o.Office == office })
 }
 
 func findVotesFor(o rules.OfficeCount, name string) int64 {
-	return procedure.First(o.Votes, func(v rules.Votes) bool { return v.Name == name }).For
+	return slicex.First(o.Votes, func(v rules.Votes) bool { return v.Name == name }).For
 }
 
 // changedSeatRows returns a row for each winner of before who has no seat after the count last. If that count replaces an earlier one,

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // CheckStage validates the form of a running election or by-election at a stage, and returns the derived and proposed fields too.
@@ -148,5 +149,5 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 }
 
 func daysByMilestone(plan Plan) map[string]calendar.Date {
-	return procedure.Index(plan.Steps, func(s procedure.DayStep) (string, calendar.Date) { return s.Key, s.Day })
+	return slicex.Index(plan.Steps, func(s procedure.DayStep) (string, calendar.Date) { return s.Key, s.Day })
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -57,7 +58,7 @@ func (v StruckVoter) groundLabel() string {
 }
 
 func (f Form) struckVoterNames() []string {
-	return procedure.Map(f.StruckVoters, StruckVoter.numberedName)
+	return slicex.Map(f.StruckVoters, StruckVoter.numberedName)
 }
 
 // correctRoll derives the number of voters: the size of an imported roll, or else the last number with the changes that the form names.
@@ -121,7 +122,7 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 		struck := slices.DeleteFunc(slices.Clone(f.StruckVoters), func(v StruckVoter) bool {
 			return v.Ground != g.key || slices.Contains(before.StruckVoters, v)
 		})
-		list("因"+g.label+"除名", procedure.Map(struck, StruckVoter.numberedName))
+		list("因"+g.label+"除名", slicex.Map(struck, StruckVoter.numberedName))
 	}
 	list("恢复登记", except(before.struckVoterNames(), f.struckVoterNames()))
 	list("补登", except(f.AddedVoters, before.AddedVoters))

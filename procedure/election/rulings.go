@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // Recount is the street's answer that has the last ballot counted again, on the decision of a complaint.
@@ -141,7 +142,7 @@ const codeAnnulled = "election.annulled"
 
 // annulmentNumber returns the case number of the first ruling that has declared an election wholly or partly void, or "".
 func annulmentNumber(rulings electing.Rulings) string {
-	return procedure.First(rulings, func(r electing.Ruling) bool { return r.Scope != "" }).Case
+	return slicex.First(rulings, func(r electing.Ruling) bool { return r.Scope != "" }).Case
 }
 
 // checkAnnulledSeats blocks withdrawing or barring a winner whom a ruling has unseated, because a repeated election fills that

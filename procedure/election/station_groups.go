@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 const codeStationGroups = "election.station_groups"
@@ -33,7 +33,7 @@ func (k *checker) checkStationGroups(ctx context.Context, r Records, _ *history)
 	if unknown := except(named, groups); len(groups) > 0 && len(unknown) > 0 {
 		k.Block(codeStationGroups, "stations", "选民名单上没有“%.60s”，只有：%s", strings.Join(unknown, "、"), strings.Join(groups, "、"))
 	}
-	unnamed := procedure.FilterMap(fixed, func(p electing.Place) (string, bool) { return p.Name, len(p.Groups) == 0 })
+	unnamed := slicex.FilterMap(fixed, func(p electing.Place) (string, bool) { return p.Name, len(p.Groups) == 0 })
 	switch rest := except(groups, named); {
 	case len(unnamed) > 1:
 		k.Block(codeStationGroups, "stations", "请为%s选居民小组：只能留一个站给其余的小组", strings.Join(unnamed, "、"))

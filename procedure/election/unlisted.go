@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -46,7 +46,7 @@ func (f Form) countUnlistedNominees(ctx context.Context, rolls electing.Electora
 	if f.Mode != rules.AllVoters {
 		return 0, nil
 	}
-	lines, err := rolls.Namesakes(ctx, number, procedure.Map(f.People, Person.typedName))
+	lines, err := rolls.Namesakes(ctx, number, slicex.Map(f.People, Person.typedName))
 	roll := electing.IndexRoll(lines)
-	return procedure.Count(f.People, func(p Person) bool { return len(roll.Find(p.typedName(), p.No)) == 0 }), err
+	return slicex.Count(f.People, func(p Person) bool { return len(roll.Find(p.typedName(), p.No)) == 0 }), err
 }

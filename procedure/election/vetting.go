@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -244,7 +245,7 @@ func (k *checker) vetWriteIns(h *history) {
 		}
 		pending = append(pending, p)
 	}
-	void := procedure.Map(k.recordVetting(h, pending), func(p Person) string { return p.Name })
+	void := slicex.Map(k.recordVetting(h, pending), func(p Person) string { return p.Name })
 	if cleared := union(k.form.Cleared, except(names, void)...); len(cleared) > 0 {
 		k.derive("cleared", cleared)
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Winners lists the winners of an election with their offices: 甲（主任）、乙（委员）.
@@ -14,6 +14,6 @@ func (i intake) Winners(ctx context.Context, number string) (string, error) {
 }
 
 func (h Held) nameWinners() string {
-	names := procedure.Map(h.Winners, func(m Member) string { return m.Name + "（" + m.Office.Label() + "）" })
+	names := slicex.Map(h.Winners, func(m Member) string { return m.Name + "（" + m.Office.Label() + "）" })
 	return strings.Join(names, "、")
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -51,7 +51,7 @@ func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, 
 // nominee has left that committee, but a write-in has run the election to its end.
 func (i Shared) listElectedOrganisers(raw []byte, elected []string) ([]string, error) {
 	f, err := i.parse(raw)
-	serving := procedure.Map(f.sittingOrganisers(), identity.BareName)
+	serving := slicex.Map(f.sittingOrganisers(), identity.BareName)
 	return slices.DeleteFunc(slices.Clone(elected), func(name string) bool {
 		return f.isNominee(name, "") || !slices.Contains(serving, identity.BareName(name))
 	}), err

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A condition holds only for the values it was evaluated with. A walk records the path that led to its current line and what each line
@@ -202,7 +203,7 @@ func (d *Definition) approvedAmounts(l Line) []string {
 	if l.Ask == nil || l.Ask.Corrects || !l.Ask.canAgree() {
 		return nil
 	}
-	return procedure.FilterMap(d.Form, func(f Field) (string, bool) {
+	return slicex.FilterMap(d.Form, func(f Field) (string, bool) {
 		return f.Name, f.Type == procedure.FieldMoney && d.isCorrectableAt(f.Name, l.Name) && len(f.Only) == 0
 	})
 }
@@ -219,7 +220,7 @@ func (d *Definition) fieldsPassedToChild(l Line) []string {
 
 // fieldsAskedAt returns the names of the fields that a stage fills in; the empty stage is the filing.
 func (d *Definition) fieldsAskedAt(stage string) []string {
-	return procedure.FilterMap(d.Form, func(f Field) (string, bool) { return f.Name, f.At == stage })
+	return slicex.FilterMap(d.Form, func(f Field) (string, bool) { return f.Name, f.At == stage })
 }
 
 // isFiledField reports whether name is a field that is filled in when the case is filed.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Call sends fields of the form to another system, and waits until that has accepted them.
@@ -24,7 +25,7 @@ func (c Call) sentFields() []string { return slices.Concat(c.Fields, c.Private) 
 // Request returns the request that a `call` line sends to another system. The caller adds the case, kind, district and round.
 func (d *Definition) Request(l Line) procedure.SystemCall {
 	r := procedure.SystemCall{Line: l.Name, Title: l.Call.Title, Connection: l.Call.Connection}
-	r.Fields = procedure.Map(l.Call.sentFields(), func(name string) procedure.Column { return d.Field(name).toRegisterColumn() })
+	r.Fields = slicex.Map(l.Call.sentFields(), func(name string) procedure.Column { return d.Field(name).toRegisterColumn() })
 	for _, o := range d.Lines() {
 		if o.Ask != nil && o.Ask.System == r.Connection {
 			r.Replies = append(r.Replies, d.compileAwaited(*o))

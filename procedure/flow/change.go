@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Life goes on while a case is being executed: somebody dies or moves, or a household's income changes. A stage that is Anytime is
@@ -66,7 +67,7 @@ func (s *Stage) replacesHead(f Field) bool {
 func (r *formReader) checkHead(f Field, table Value) {
 	fields := withNameField(r.Definition.Form, f.Lists)
 	isHead := func(row Values) bool {
-		cells := procedure.Map(row, func(cell Value) string { return cell.Is })
+		cells := slicex.Map(row, func(cell Value) string { return cell.Is })
 		return !slices.ContainsFunc(fields, func(name string) bool { return !slices.Contains(cells, r.values.Get(name).Is) })
 	}
 	if !slices.ContainsFunc(table.Rows, isHead) {
@@ -146,7 +147,7 @@ func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 	}
 	if s.Anytime {
 		out.Optional = true
-		out.Amends = &procedure.Amendment{Executing: true, Also: procedure.Map(s.Also, d.Seat), Closed: "批准以后、办结以前才能办理「" + s.Title + "」"}
+		out.Amends = &procedure.Amendment{Executing: true, Also: slicex.Map(s.Also, d.Seat), Closed: "批准以后、办结以前才能办理「" + s.Title + "」"}
 		out.Options = append(out.Options, procedure.Option{Answer: procedure.Abandon, Label: "点错了，不办理", Said: "没有办理", Effect: procedure.Stop,
 			After: "办件照原样继续办理"})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -133,7 +134,7 @@ func TestOnlyAnAnswerThatGoesAlongUpdatesFields(t *testing.T) {
 	d := newBenefit()
 	approveChange(d).Updates = []string{"amount"}
 	s, _ := d.Procedure().Stage("confirm")
-	require.Equal(t, []bool{true, false}, procedure.Map(s.Options, procedure.Option.TakesForm))
+	require.Equal(t, []bool{true, false}, slicex.Map(s.Options, procedure.Option.TakesForm))
 }
 
 // addDeath adds the change «died», which withdraws the application or, during the execution, completes the case.

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // childField is a field of a linked case's form, as its JSON Schema and its layout describe it.
@@ -211,7 +212,7 @@ func (d *Definition) ChildSamples(o Open) []map[string]any {
 	maps.Copy(samples[0], o.Set)
 	for _, theirs := range slices.Sorted(maps.Keys(o.Take)) {
 		ours := d.Field(o.Take[theirs])
-		values := procedure.Map(ours.Choices, func(choice Choice) any { return choice.Title })
+		values := slicex.Map(ours.Choices, func(choice Choice) any { return choice.Title })
 		if ours.Type == procedure.FieldYes {
 			values = []any{false, true}
 		}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestRegisterSettingsAreChecked(t *testing.T) {
@@ -76,7 +77,7 @@ func TestARowWithPeopleIsStillKnownByItsEntry(t *testing.T) {
 	d, e := Template("simple"), Entry{Register: "登记", Fields: []string{"matter"}, Filer: true, Approver: true}
 	d.insert("done", Line{Name: "row", Enter: &e})
 	row := d.RowAt(*d.Line("row"), Values{{Name: "review", Is: "agree"}})
-	require.Equal(t, []string{"matter", "case.filer", "review.approver"}, procedure.Map(row.Columns, func(c procedure.Column) string { return c.Field }))
+	require.Equal(t, []string{"matter", "case.filer", "review.approver"}, slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }))
 	require.Equal(t, []Entry{e}, d.Entries([]procedure.Registered{row}))
 	require.Equal(t, format7, d.NeededFormat())
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Procedure compiles the definition into the procedure.Procedure that workflows and pages use. The result has no form: see Published.
@@ -34,7 +35,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 // executionName returns the text of the definition's only phase, if it is fixed and short enough to label a state. Otherwise it returns "".
 func (d *Definition) executionName() string {
 	const longestLabel = 5
-	phases := procedure.Filter(d.Lines(), func(l *Line) bool { return l.Phase != "" })
+	phases := slicex.Filter(d.Lines(), func(l *Line) bool { return l.Phase != "" })
 	if len(phases) != 1 {
 		return ""
 	}
@@ -259,7 +260,7 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	if d.recordsResidentData(e) { // as the privacy notice for residents says
 		row.Readers = procedure.ReadersCase
 	}
-	row.Columns = procedure.Map(e.Fields, func(name string) procedure.Column { return d.Field(name).toRegisterColumn() })
+	row.Columns = slicex.Map(e.Fields, func(name string) procedure.Column { return d.Field(name).toRegisterColumn() })
 	if len(e.Fields) > 0 && d.Field(e.Fields[0]).Type == procedure.FieldChoice { // many cases share a choice
 		row.Key = cmp.Or(row.Key, procedure.KeyCase)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Computed says how the server finds the value of a field. It reads fields that stand earlier in the form. The value is empty if one of them
@@ -64,7 +65,7 @@ func (f Field) isCapped() bool { return f.Computed != nil && f.Computed.AtMost !
 // bandTests returns the conditions of all bands of a computed field.
 func (f Field) bandTests() (all []Test) {
 	if f.Computed != nil {
-		all = procedure.FlatMap(f.Computed.Bands, func(b Band) []Test { return b.When })
+		all = slicex.FlatMap(f.Computed.Bands, func(b Band) []Test { return b.When })
 	}
 	return all
 }
@@ -78,7 +79,7 @@ func (f Field) sources() []string {
 }
 
 func (d *Definition) computedFields() []string {
-	return procedure.FilterMap(d.Form, func(f Field) (string, bool) { return f.Name, f.Computed != nil })
+	return slicex.FilterMap(d.Form, func(f Field) (string, bool) { return f.Name, f.Computed != nil })
 }
 
 // isComputedFromFiling reports whether a computed field depends on a filed one, so that a correction can change it.

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow/solver"
+	"gongzhi/procedure/slicex"
 )
 
 // computedState holds what the validation of a form has found about computed fields and identity numbers.
@@ -114,7 +115,7 @@ func (f Field) formatValue(n int64) string {
 // evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads the person's cases.
 func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
-	of := procedure.Map(c.Of, func(name string) int64 { return r.values.Get(name).number() })
+	of := slicex.Map(c.Of, func(name string) int64 { return r.values.Get(name).number() })
 	switch {
 	case c.Op == OpBands:
 		if i := c.matchingBand(r.values); i >= 0 {
@@ -183,7 +184,7 @@ func (d *Definition) listNumbers(field string, values Values) []string {
 	for _, table := range d.Form {
 		for _, column := range table.Columns {
 			if table.Lists == field && column.Type == procedure.FieldID {
-				numbers = append(numbers, procedure.Map(values.Get(table.Name).Rows, func(row Values) string { return row.Get(column.Name).Is })...)
+				numbers = append(numbers, slicex.Map(values.Get(table.Name).Rows, func(row Values) string { return row.Get(column.Name).Is })...)
 			}
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Title returns the Chinese word for an operation, which a file may use in place of its code.
@@ -79,13 +79,13 @@ func (d *Definition) summedColumn(c *Computed) *Field {
 
 // mayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places than its factors.
 func (d *Definition) mayRound(f Field) bool {
-	places := procedure.Sum(f.sources(), func(name string) int { return cmp.Or(d.Field(name), &Field{}).decimals() })
+	places := slicex.Sum(f.sources(), func(name string) int { return cmp.Or(d.Field(name), &Field{}).decimals() })
 	return f.op() == OpQuotient || f.op() == OpProduct && places > f.decimals()
 }
 
 // addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if a field is computed.
 func (d *Definition) addComputedHints(hints map[string]any) {
-	how := procedure.Index(d.computedFields(), func(name string) (string, string) { return name, d.describeComputed(*d.Field(name)) })
+	how := slicex.Index(d.computedFields(), func(name string) (string, string) { return name, d.describeComputed(*d.Field(name)) })
 	if len(how) > 0 {
 		hints["computed"], hints["counts"] = how, d.CountsCases()
 	}

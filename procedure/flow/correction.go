@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A definition declares nothing about corrections (更正). The server reads the form with the slip and without it, and compares what
@@ -52,7 +53,7 @@ func (d *Definition) listedPersonPaths(table Field) []string {
 	for _, column := range table.Columns {
 		if column.Type == procedure.FieldID {
 			inTable := func(name string) string { return table.Name + "." + name }
-			paths = append(paths, procedure.Map(withNameField(table.Columns, column.Name), inTable)...)
+			paths = append(paths, slicex.Map(withNameField(table.Columns, column.Name), inTable)...)
 		}
 	}
 	return paths
@@ -78,7 +79,7 @@ func (d *Definition) checkedFields(stage string, options []procedure.Option) (na
 		return nil
 	}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
-	names = procedure.FilterMap(d.formMembers(), func(f Field) (string, bool) {
+	names = slicex.FilterMap(d.formMembers(), func(f Field) (string, bool) {
 		return f.Name, isMoney(f) || slices.ContainsFunc(f.Columns, isMoney)
 	})
 	return d.withSources(append(names, d.possiblePayees()...))
@@ -273,7 +274,7 @@ func (d *Definition) listsUnit(form Values, stage, unit string) bool {
 
 // unitsOf returns the codes of the units in a value, sorted.
 func unitsOf(v Value) []string {
-	codes := procedure.Map(v.Holders, func(h procedure.Holder) string { return h.Unit })
+	codes := slicex.Map(v.Holders, func(h procedure.Holder) string { return h.Unit })
 	slices.Sort(codes)
 	return codes
 }

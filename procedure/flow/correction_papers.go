@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Draft returns the notice of the line called name, without its dates. Definition.Signer gives signer.
@@ -58,7 +59,7 @@ func (c *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(kn
 		var wider []Values
 		switch l := outer.line; {
 		case l.Each != nil:
-			choices = procedure.Map(form.Get(l.Each.Of).Holders, UnitValue)
+			choices = slicex.Map(form.Get(l.Each.Of).Holders, UnitValue)
 		case l.Every != nil:
 			for period := l.Every.Times; period > 0; period-- { // a form has no rows of later periods, so the latest that fits is right
 				choices = append(choices, Value{Name: Round, Is: strconv.Itoa(period)})

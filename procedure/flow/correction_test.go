@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestAClockCountsOnlyFromAPublicDate(t *testing.T) {
@@ -18,7 +19,7 @@ func TestAClockCountsOnlyFromAPublicDate(t *testing.T) {
 	require.Equal(t, 4, d.NeededFormat())
 	d.Field("household").Lists = "phone"
 	d.Format = Format
-	codes := procedure.Map(Check(d).Flaws, func(f Flaw) string { return f.Code })
+	codes := slicex.Map(Check(d).Flaws, func(f Flaw) string { return f.Code })
 	require.ElementsMatch(t, []string{"clock.from", "form.lists"}, codes)
 }
 
@@ -38,7 +39,7 @@ func TestAWalkGoesBackOnlyToTheFirstChangedLine(t *testing.T) {
 	back := d.Rewind(track, d.Order, Redo{Lines: []string{"second"}})
 	require.Equal(t, 1, back.Walk.At)
 	require.Equal(t, []Standing{{Line: "third", Result: Result{Answer: procedure.Agree}}}, back.Standing)
-	require.Equal(t, []string{"first"}, procedure.Map(back.Walk.Known, func(v Value) string { return v.Name }))
+	require.Equal(t, []string{"first"}, slicex.Map(back.Walk.Known, func(v Value) string { return v.Name }))
 	d.LapseStanding(back, d.Order[1], true)
 	require.Empty(t, back.Standing, "an answer with a form drops the fields of later stages")
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The path of a case, without its loops, follows from the last answer of each stage. A correction walks it, and notes each line that
@@ -232,7 +233,7 @@ func (c *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 	}
 	if given != nil && given.Pays {
 		amounts := slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Type != procedure.FieldMoney || len(f.Only) > 0 })
-		c.refuseIfChanged(procedure.Map(amounts, func(f Field) string { return f.Name }), was, is, "是发放的依据，款项已经发放",
+		c.refuseIfChanged(slicex.Map(amounts, func(f Field) string { return f.Name }), was, is, "是发放的依据，款项已经发放",
 			"发放以后金额不再改动", "少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+askOperator)
 		c.passNoReturn(s, "款项已经发放")
 	}

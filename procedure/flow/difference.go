@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Difference is one change between two versions of a definition.
@@ -86,7 +87,7 @@ func (d *Definition) listStatements() []statement {
 	all.add("8", "谁可以暂停计时", d.Pauses.Title())
 	d.addReportingStatements(&all)
 	all.add("9", "按期发起", d.describeSchedule())
-	all.add("9a", "批准以前就能登记的变化", procedure.Map(d.Order, func(l Line) string { return textIf(d.startsEarly(l), d.displayName(l.Name)) })...)
+	all.add("9a", "批准以前就能登记的变化", slicex.Map(d.Order, func(l Line) string { return textIf(d.startsEarly(l), d.displayName(l.Name)) })...)
 	for _, f := range d.Form {
 		ahead := cmp.Or(f.Ahead, &Period{})
 		all.add("field "+f.Name, "栏目「"+f.Title+"」", f.Title, f.describeType(), f.Level.Title(), f.describeChoices(), textIf(f.Optional, "可以不填"), f.Help,

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Expand rewrites the shorthands of a definition as ordinary lines, so the checker and the workflow know nothing of them. Running
@@ -249,7 +250,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 			continue
 		}
 		paying := slices.DeleteFunc(slices.Clone(l.Ask.Answers), func(a Answer) bool { return !a.Pays })
-		codes := procedure.Map(paying, func(a Answer) string { return string(a.Answer) })
+		codes := slicex.Map(paying, func(a Answer) string { return string(a.Answer) })
 		paid = append(paid, Test{Of: l.Name, Is: codes})
 		drop.When = append(drop.When, Test{Of: l.Name, Is: codes, Not: true})
 	}

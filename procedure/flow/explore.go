@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The checker is a model checker: it explores every state of every list with Walk.Next. Lanes neither change clocks nor read each other's
@@ -190,7 +191,7 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 func (c *checker) explore() Proof {
 	e := newExplorer(c)
 	few := e.selectCoveringTrails(e.exploreAllFilings())
-	ways := procedure.Map(few, trail.toWay)
+	ways := slicex.Map(few, trail.toWay)
 	for _, k := range c.d.Clocks {
 		if t := findFirst(few, func(t trail) bool { return t.clocks[k.Name] != 0 }); t != nil && (k.Late != nil || k.Lapses != "") {
 			late := t.toWay()

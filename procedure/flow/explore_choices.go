@@ -4,14 +4,14 @@ import (
 	"math/big"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // sampleSelections returns values of a multiple-choice field, one for each possible combination of results of the conditions on it.
 // Options that no condition distinguishes count once, as do those that only decide whether an irrelevant field is asked. With too
 // many combinations it returns nil and uses up the budget of states, so that the definition is refused as too large.
 func (e *explorer) sampleSelections(f Field) (all []Value) {
-	tests := procedure.FlatMap(e.d.Lines(), func(l *Line) []Test { return flattenTests(e.d.testsOf(*l)) })
+	tests := slicex.FlatMap(e.d.Lines(), func(l *Line) []Test { return flattenTests(e.d.testsOf(*l)) })
 	for _, o := range e.d.Form {
 		tests = append(tests, flattenTests(o.bandTests())...)
 		if e.isRelevant(o.Name) {

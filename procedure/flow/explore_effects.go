@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // effects is what a path has paid, issued or entered so far. The explorer warns where it contradicts the decision.
@@ -202,7 +203,7 @@ func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 	case l.Go != "" || l.End != nil, asks && !values.Hold(l.When) && !slices.ContainsFunc(l.When, isUpperLimit): // only the top tier
 		tests = l.When
 	case asks && values.Hold(l.When) && l.Ask != nil:
-		tests = slices.Concat(procedure.Map(l.Ask.Answers, func(a Answer) []Test { return a.When })...)
+		tests = slices.Concat(slicex.Map(l.Ask.Answers, func(a Answer) []Test { return a.When })...)
 	}
 	if name := findFirst(namesIn(tests...), isEmpty); name != nil {
 		e.at = Flaw{Line: l.Name, Message: e.d.displayName(*name) + "空着，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name)}

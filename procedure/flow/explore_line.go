@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow/solver"
+	"gongzhi/procedure/slicex"
 )
 
 // answerMark returns the coverage key of the answer what, at index n of line l. Keys of all but the first answer contain a "!".
@@ -329,7 +330,7 @@ func (e *explorer) describeExample(form Values) string {
 
 // sampleFieldValues returns one value for each outcome of the conditions on f, a choice, checkbox or text. An empty value is an outcome.
 func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
-	tests := procedure.Filter(e.conditions, func(t Test) bool { return t.Of == f.Name })
+	tests := slicex.Filter(e.conditions, func(t Test) bool { return t.Of == f.Name })
 	all := []Value{{Name: f.Name, Is: "〔" + f.Title + "〕"}}
 	switch f.Type {
 	case procedure.FieldChoice:

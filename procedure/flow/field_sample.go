@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -18,11 +19,11 @@ func (f Field) Sample(serial int) any {
 	case procedure.FieldRows:
 		rows := make([]any, min(max(f.Least, 2), f.limit()))
 		for i := range rows {
-			rows[i] = procedure.Index(f.Columns, func(column Field) (string, any) { return column.Name, column.Sample(serial + i) })
+			rows[i] = slicex.Index(f.Columns, func(column Field) (string, any) { return column.Name, column.Sample(serial + i) })
 		}
 		return rows
 	case procedure.FieldChoices:
-		return procedure.Map(f.Choices[:max(f.Least, 1)], func(c Choice) any { return c.Title })
+		return slicex.Map(f.Choices[:max(f.Least, 1)], func(c Choice) any { return c.Title })
 	case procedure.FieldID:
 		return identity.NewCard(sampleRegion, calendar.Date{Year: 1940, Month: 3, Day: 2}, serial%1000)
 	case procedure.FieldChoice:

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -59,7 +60,7 @@ func (f Field) formatNumber(n int64) string {
 // toRegisterColumn returns the description of the field as a column of a register (台账).
 func (f Field) toRegisterColumn() procedure.Column {
 	c := procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: len(f.Only) > 0, Places: f.Places, Unit: f.Unit}
-	c.Columns = procedure.Map(f.Columns, Field.toRegisterColumn)
+	c.Columns = slicex.Map(f.Columns, Field.toRegisterColumn)
 	return c
 }
 

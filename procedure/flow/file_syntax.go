@@ -14,6 +14,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The YAML parser names the place where it gave up, which is often not the mistyped line, and never the cause. This file finds both.
@@ -44,7 +45,7 @@ var typos = []typo{
 
 // typoIn returns a Chinese message about the first typing mistake that a line of the file seems to have, or "".
 func typoIn(line string) string {
-	return procedure.First(typos, func(t typo) bool { return t.pattern.MatchString(line) }).says
+	return slicex.First(typos, func(t typo) bool { return t.pattern.MatchString(line) }).says
 }
 
 func lineError(n int, format string, args ...any) error {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // CaseFiler names the person who filed the case. A text prints the name, a condition tests the person's post, and a stage or a copy can
@@ -66,7 +67,7 @@ func (w Who) isFiler() bool { return w.At == CaseFiler }
 // LeaderOf returns the login of the person whom w asks in a case with these values, or "" if it asks the post.
 func (w Who) LeaderOf(values Values) string {
 	post := procedure.Role(values.Get(CaseFiler).Is)
-	return procedure.First(w.Leaders, func(l Leader) bool { return slices.Contains(l.Posts, post) }).Person.Login
+	return slicex.First(w.Leaders, func(l Leader) bool { return slices.Contains(l.Posts, post) }).Person.Login
 }
 
 // PeopleOf returns the people whom w asks by name in a case with these values: the filer, or those whom an answer has chosen.
@@ -105,7 +106,7 @@ func (d *Definition) isFiledIn(post procedure.Role) bool {
 func (d *Definition) testedFilers() (posts []procedure.Role) {
 	for _, t := range flattenTests(d.allTests()) {
 		if t.Of == CaseFiler {
-			posts = append(posts, procedure.Map(t.Is, func(is string) procedure.Role { return procedure.Role(is) })...)
+			posts = append(posts, slicex.Map(t.Is, func(is string) procedure.Role { return procedure.Role(is) })...)
 		}
 	}
 	return posts

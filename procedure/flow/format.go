@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -371,7 +372,7 @@ func (l Line) Lists() [][]Line {
 	case l.Every != nil:
 		return [][]Line{l.Every.Do}
 	}
-	return procedure.Map(l.Side, func(lane Lane) []Line { return lane.Do })
+	return slicex.Map(l.Side, func(lane Lane) []Line { return lane.Do })
 }
 
 // Length returns the period as a calendar.Period.
@@ -393,7 +394,7 @@ func flattenLines(list []Line) []*Line {
 
 // Line returns the line with the given name, or nil.
 func (d *Definition) Line(name string) *Line {
-	return procedure.First(d.Lines(), func(l *Line) bool { return l.Name == name })
+	return slicex.First(d.Lines(), func(l *Line) bool { return l.Name == name })
 }
 
 // Stage returns the stage of the line with the given name, or nil.

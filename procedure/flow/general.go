@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file has the general functions of the package, which know nothing of definitions.
@@ -21,7 +21,7 @@ func textIf(condition bool, words string) string {
 
 // joinWords converts each element of a list to text, and joins the texts with 、.
 func joinWords[T any](list []T, word func(T) string) string {
-	return strings.Join(procedure.Map(list, word), "、")
+	return strings.Join(slicex.Map(list, word), "、")
 }
 
 // countTrue returns how many of the facts are true.

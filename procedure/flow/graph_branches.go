@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	chart "gongzhi/procedure/graph"
+	"gongzhi/procedure/slicex"
 )
 
 // A condition is drawn as a fork before its line: one edge leads into the line, and one around it. A way that contradicts itself is
@@ -63,7 +64,7 @@ func (c *graphBuilder) forkOf(name string) *Line {
 func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 	p, l := passage{edge: e, known: []claim{{holds: true}}, seen: map[string]int{}}, c.forkOf(e.From)
 	if len(e.Answers) > 0 && !e.Passes {
-		p.known[0].tests = []Test{{Of: e.From, Is: procedure.Map(e.Answers, func(a procedure.Answer) string { return string(a) })}}
+		p.known[0].tests = []Test{{Of: e.From, Is: slicex.Map(e.Answers, func(a procedure.Answer) string { return string(a) })}}
 	}
 	mayChange := func(read string) bool {
 		f := c.d.Field(read)

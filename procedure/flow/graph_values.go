@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The checker's samples need a sound definition and may take seconds. A graph is drawn at once, and of faulty drafts
@@ -29,13 +30,13 @@ func (k claim) names() []string {
 
 // testsOn returns the tests on a name in the claims of a passage.
 func (p passage) testsOn(name string) []Test {
-	all := flattenTests(slices.Concat(procedure.Map(p.known, func(k claim) []Test { return k.tests })...))
+	all := flattenTests(slices.Concat(slicex.Map(p.known, func(k claim) []Test { return k.tests })...))
 	return slices.DeleteFunc(all, func(t Test) bool { return t.Of != name })
 }
 
 // simplifyTests replaces each test on a share, a date or several choices by one on a checkbox that is named after it.
 func (d *Definition) simplifyTests(tests []Test) []Test {
-	return procedure.Map(tests, func(t Test) Test {
+	return slicex.Map(tests, func(t Test) Test {
 		not, or := t.Not, d.simplifyTests(t.Or)
 		if t.Share != nil || t.Before != nil || t.After != nil || cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldChoices {
 			t.Not, t.Or = false, nil
@@ -56,7 +57,7 @@ func (d *Definition) samplePassage(p passage) []Values {
 	for _, name := range names {
 		var longer []Values
 		for _, v := range d.sampleName(p, name) {
-			longer = append(longer, procedure.Map(all, func(old Values) Values { return append(slices.Clip(old), v) })...)
+			longer = append(longer, slicex.Map(all, func(old Values) Values { return append(slices.Clip(old), v) })...)
 		}
 		if all = longer; len(all) > maxCombinations {
 			return []Values{{}}
@@ -71,7 +72,7 @@ func (d *Definition) samplePassage(p passage) []Values {
 // The stage that the case has left has filled in its mandatory fields, unless one of the edge's answers needs no form.
 func (d *Definition) sampleName(p passage, name string) (all Values) {
 	f, stage := cmp.Or(d.Field(name), &Field{Optional: true}), d.Stage(p.edge.From)
-	all = procedure.Map(f.Choices, func(o Choice) Value { return Value{Name: name, Is: o.Title, Group: o.Group} })
+	all = slicex.Map(f.Choices, func(o Choice) Value { return Value{Name: name, Is: o.Title, Group: o.Group} })
 	var named []string
 	for _, t := range p.testsOn(name) {
 		if n, ok := t.threshold(); ok {
@@ -85,7 +86,7 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 	if !isAsked || !f.isMandatory() || len(f.When) > 0 {
 		named = append(named, "")
 	}
-	return append(all, procedure.Map(named, func(is string) Value { return Value{Name: name, Is: is} })...)
+	return append(all, slicex.Map(named, func(is string) Value { return Value{Name: name, Is: is} })...)
 }
 
 // describeRange returns in words what a passage says of the number in its latest claim, such as 达到 500 元，不到 3,000 元,
@@ -112,5 +113,5 @@ func (d *Definition) describeRange(p passage) string {
 	}
 	isAnotherAmount := func(o Field) bool { return o.Type == procedure.FieldMoney && o.Name != f.Name }
 	needsName := f.Type != procedure.FieldMoney || slices.ContainsFunc(d.Form, isAnotherAmount)
-	return textIf(needsName, f.Title) + strings.Join(procedure.Map(at, func(n int64) string { return bounds[n] }), "，")
+	return textIf(needsName, f.Title) + strings.Join(slicex.Map(at, func(n int64) string { return bounds[n] }), "，")
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A field that a stage asks for in a side, an each or a separate every belongs to its lane. The order reads it like an answer: it is empty
@@ -61,7 +62,7 @@ func (d *Definition) hasSets(l Line) bool {
 
 // fieldsIn returns the fields that the stages within a line ask for.
 func (d *Definition) fieldsIn(l Line) []Field {
-	return procedure.Filter(d.Form, func(f Field) bool {
+	return slicex.Filter(d.Form, func(f Field) bool {
 		return slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name })
 	})
 }
@@ -116,7 +117,7 @@ func (d *Definition) compileLane(stage string) procedure.Lane {
 	if !lane.Own {
 		return lane
 	}
-	lane.Beside = procedure.FilterMap(d.Lines(), func(l *Line) (string, bool) {
+	lane.Beside = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
 		return l.Name, l.Ask != nil && d.areParallel(stage, l.Name)
 	})
 	return lane
@@ -347,7 +348,7 @@ func (d *Definition) laneSourceFields(stage string) []string {
 func (d *Definition) compileTables() (all []procedure.Table) {
 	for _, t := range d.setTables() {
 		table := procedure.Table{Name: t.Name, Stage: t.At, Of: d.unitsField(t.At)}
-		table.Fields = procedure.FilterMap(d.Form, func(f Field) (string, bool) {
+		table.Fields = slicex.FilterMap(d.Form, func(f Field) (string, bool) {
 			return f.Name, f.At == t.At && f.tableName() == t.Name
 		})
 		all = append(all, table)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // graph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a condition may
@@ -181,7 +182,7 @@ func (g *graph) search(from string, closed func(arc) bool) searchResult {
 
 // find returns a vertex at which a line can be carried out, or nil.
 func (r searchResult) find(line string) *vertex {
-	return procedure.First(r.order, func(v *vertex) bool {
+	return slicex.First(r.order, func(v *vertex) bool {
 		return v.line.Name == line && slices.ContainsFunc(v.arcs, func(a arc) bool { return a.done })
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A file may have lost its template line, and its lines and fields may have other names. They are then recognised by their titles.
@@ -129,7 +130,7 @@ func (m counterparts) translateTests(all []Test) []Test {
 
 // translateLines returns the copy's names for lines of the template, skipping those that the copy lacks.
 func (m counterparts) translateLines(names []string) []string {
-	return procedure.FilterMap(names, func(name string) (string, bool) { return m[name], m[name] != "" })
+	return slicex.FilterMap(names, func(name string) (string, bool) { return m[name], m[name] != "" })
 }
 
 // templateName returns the template's name for a name of the copy, or "" if the name is new.

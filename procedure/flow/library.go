@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The folder released has the templates for clients that know only the formats before 6. released/6 and released/7 have those that
@@ -32,7 +32,7 @@ var (
 
 func listTemplates(folder string) []string {
 	files, _ := fs.Glob(library, folder+"/*.yaml") // the pattern is valid
-	return procedure.Map(files, func(file string) string { return strings.TrimSuffix(path.Base(file), ".yaml") })
+	return slicex.Map(files, func(file string) string { return strings.TrimSuffix(path.Base(file), ".yaml") })
 }
 
 func readTemplates(folder string) map[string][]byte {

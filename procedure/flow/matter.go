@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 const (
@@ -92,7 +93,7 @@ func (d *Definition) askerName(by procedure.Actor) string {
 
 // collectMatter sorts the filled fields for which isShown is true.
 func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field) bool) (parts matterParts) {
-	fields := procedure.Filter(d.Form, func(f Field) bool { return isShown(f) && in.Text(f.Name) != "" && f.Name != d.Triage })
+	fields := slicex.Filter(d.Form, func(f Field) bool { return isShown(f) && in.Text(f.Name) != "" && f.Name != d.Triage })
 	var said []string
 	for _, f := range fields {
 		fact := in.Field(f.Title, f.Name)

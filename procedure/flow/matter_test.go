@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestTheMatterOfADefinitionIsDerivedFromItsPublicFields(t *testing.T) {
@@ -29,7 +30,7 @@ func TestTheMatterOfADefinitionIsDerivedFromItsPublicFields(t *testing.T) {
 	}
 	matter := describe(`{"illness": "重病", "name": "王芳", "phone": "13900000000", "area": 8650, "why": "房屋漏雨", "amount": 300000}`)
 	require.Equal(t, "房屋漏雨", matter.Line)
-	texts := procedure.Map(matter.Facts, func(f procedure.MatterFact) string { return f.Text })
+	texts := slicex.Map(matter.Facts, func(f procedure.MatterFact) string { return f.Text })
 	require.Equal(t, []string{"3,000 元", "86.50 平方米", "槐荫社区"}, texts)
 	require.Empty(t, describe(`{"illness": "重病"}`).Line, "the summary describes no case")
 }
@@ -67,7 +68,7 @@ func TestTheMatterLeadsWithWhoHowMuchAndWhen(t *testing.T) {
 		source.FiledBy = by
 		matter, err := p.Intake(nil).Matter(t.Context(), source)
 		require.NoError(t, err)
-		require.Equal(t, c.facts, procedure.Map(matter.Facts, func(f procedure.MatterFact) string { return f.Text }))
+		require.Equal(t, c.facts, slicex.Map(matter.Facts, func(f procedure.MatterFact) string { return f.Text }))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Meaning is what an answer says about the application.
@@ -96,7 +97,7 @@ func (d *Definition) meaningsOf(l Line) []Meaning {
 	if l.Ask == nil {
 		return nil
 	}
-	return procedure.Map(l.Ask.Answers, func(a Answer) Meaning { return d.meaningOf(l, a) })
+	return slicex.Map(l.Ask.Answers, func(a Answer) Meaning { return d.meaningOf(l, a) })
 }
 
 // meaningOf returns the declared meaning of an answer of the stage l, or else guesses it from the answer's label, code and target.

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/need"
 )
 
@@ -139,7 +140,7 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 		for _, fault := range faults {
 			w := newDrafter(seed)
 			fault.plant(w)
-			found := procedure.Map(Check(w.d).Flaws, func(f Flaw) string { return f.Code })
+			found := slicex.Map(Check(w.d).Flaws, func(f Flaw) string { return f.Code })
 			require.Contains(t, found, fault.code, "seed %d: %s", seed, fault.name)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -314,7 +315,7 @@ func TestAPaidCaseCanLeaveItsCorrectionUncorrected(t *testing.T) {
 	t.Parallel()
 	d := Template("relief").Expand()
 	offered := func(stage, advance string) []procedure.Answer {
-		return procedure.Map(d.Stage(stage).OfferedAnswers(Values{{Name: "advance", Is: advance}}), func(a Answer) procedure.Answer { return a.Answer })
+		return slicex.Map(d.Stage(stage).OfferedAnswers(Values{{Name: "advance", Is: advance}}), func(a Answer) procedure.Answer { return a.Answer })
 	}
 	require.Equal(t, []procedure.Answer{procedure.Submit, "drop"}, offered("appraise_supply", "ordinary"))
 	require.Equal(t, []procedure.Answer{procedure.Submit, "lacking"}, offered("appraise_supply", "paid"))

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 const civilOffice procedure.Role = "office.street.民政科"
@@ -41,7 +42,7 @@ func TestABenefitGoesToAnOfficeInFormat8WithOneWarning(t *testing.T) {
 		require.Empty(t, Check(d).Flaws)
 		require.Equal(t, format8, d.NeededFormat())
 		warnings := d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 1 })
-		warnings = procedure.Filter(warnings, func(f Flaw) bool { return f.Code == "seat.office" })
+		warnings = slicex.Filter(warnings, func(f Flaw) bool { return f.Code == "seat.office" })
 		require.Len(t, warnings, 1)
 		require.Contains(t, warnings[0].Message, "3 个街道里有 1 个没有民政科的人，那里由街道负责人办理")
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // MaxNesting is how many generations of linked cases may lie below a case that a person filed.
@@ -125,7 +126,7 @@ func findChain(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kin
 // chainDepth is the length of the longest chain from a kind, up to MaxNesting.
 func chainDepth(edges map[procedure.Kind][]procedure.Kind, from procedure.Kind) (n int) {
 	for level := edges[from]; len(level) > 0 && n < MaxNesting; n++ {
-		next := procedure.FlatMap(level, func(k procedure.Kind) []procedure.Kind { return edges[k] })
+		next := slicex.FlatMap(level, func(k procedure.Kind) []procedure.Kind { return edges[k] })
 		slices.Sort(next)
 		level = slices.Compact(next)
 	}

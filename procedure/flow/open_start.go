@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -85,7 +86,7 @@ func (o Open) writtenFields() []string {
 }
 
 func (o Open) writtenTexts() []string {
-	return procedure.Map(o.writtenFields(), func(field string) string { return o.Write[field] })
+	return slicex.Map(o.writtenFields(), func(field string) string { return o.Write[field] })
 }
 
 // checkOpenLine checks a line that opens a case, apart from the child's form: see CheckOpen.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // recordsPayment reports whether some answer of the stage says that money has been paid.
@@ -42,7 +43,7 @@ func (d *Definition) fieldsOfPayer(types ...procedure.FieldType) []Field {
 
 // paidAmounts returns the money fields of a definition that pays.
 func (d *Definition) paidAmounts() []string {
-	return procedure.Map(d.fieldsOfPayer(procedure.FieldMoney), func(f Field) string { return f.Name })
+	return slicex.Map(d.fieldsOfPayer(procedure.FieldMoney), func(f Field) string { return f.Name })
 }
 
 func (f Field) isTitledAsPayee() bool {
@@ -56,7 +57,7 @@ func (d *Definition) possiblePayees() []string {
 	fields := d.fieldsOfPayer(procedure.FieldText, procedure.FieldRows, procedure.FieldLong, procedure.FieldChoice)
 	isText := func(f Field) bool { return f.Type == procedure.FieldText || f.Type == procedure.FieldRows }
 	hasPrivate := slices.ContainsFunc(fields, func(f Field) bool { return isText(f) && len(f.Only) > 0 && !d.Stage(f.At).recordsPayment() })
-	return procedure.FilterMap(fields, func(f Field) (string, bool) {
+	return slicex.FilterMap(fields, func(f Field) (string, bool) {
 		return f.Name, f.isTitledAsPayee() || isText(f) && (len(f.Only) > 0 || !hasPrivate)
 	})
 }
@@ -165,7 +166,7 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 // compileMoney names the fields of p that decide how much is paid, and to whom.
 func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.Amounts, p.Payees = d.paidAmounts(), d.possiblePayees()
-	p.PeriodicStages = procedure.FilterMap(d.Lines(), func(l *Line) (string, bool) { return l.Name, l.Ask != nil && d.isPeriodic(*l) })
+	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) { return l.Name, l.Ask != nil && d.isPeriodic(*l) })
 	p.AmountSources = map[string][]string{}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
 	isComputed := func(name string) bool { return cmp.Or(d.Field(name), &Field{}).Computed != nil }

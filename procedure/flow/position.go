@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // PositionQuery is the workflow query that returns the Position of a case.
@@ -88,7 +89,7 @@ func (t *Track) findDone(line string) *Done {
 
 // passedIndexes returns the indexes of the lines that led to the walk's position or end, in order.
 func (t *Track) passedIndexes() (places []int) {
-	places = procedure.Map(t.Walk.Path, func(v Visit) int { return v.At })
+	places = slicex.Map(t.Walk.Path, func(v Visit) int { return v.At })
 	if t.Walk.Out != "" {
 		places = append(places, t.Walk.At)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // What reports of residents need: emergencies, revised choices, reopening and joined cases.
@@ -42,7 +43,7 @@ func (s *Stage) Lapses(values Values) bool { return s.Silence != "" && values.Ho
 // RevisedFields names the filed fields that an answer of the stage can change. A nil stage has none.
 func (s *Stage) RevisedFields() (fields []string) {
 	if s != nil {
-		fields = procedure.FlatMap(s.Answers, func(a Answer) []string { return a.Revises })
+		fields = slicex.FlatMap(s.Answers, func(a Answer) []string { return a.Revises })
 	}
 	return fields
 }

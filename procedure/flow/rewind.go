@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A correction (更正) that changes the path sends a list back to the first line that it changes. Its track keeps the results of the lines that it had carried
@@ -144,7 +145,7 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 
 // without returns s without the results in its lanes that redo names.
 func (s Standing) without(redo Redo) Standing {
-	s.Inner = procedure.Map(s.Inner, func(lane *Track) *Track {
+	s.Inner = slicex.Map(s.Inner, func(lane *Track) *Track {
 		kept := &Track{Own: lane.Own}
 		for _, step := range lane.Standing {
 			if own := redo.Within(lane); !slices.Contains(own.Lines, step.Line) {
@@ -312,7 +313,7 @@ func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values
 func (d *Definition) restateVisits(visits []Visit, values Values) []Visit {
 	visits = slices.Clone(visits)
 	for i, visit := range visits {
-		visits[i].Inputs = procedure.Map(visit.Inputs, func(was Value) Value {
+		visits[i].Inputs = slicex.Map(visit.Inputs, func(was Value) Value {
 			if d.Field(was.Name) == nil && was.Name != string(procedure.AtCommunities) {
 				return was
 			}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The standard of a benefit is the figures in its formula: the values of bands, and a cap. A migration can apply new figures to a
@@ -21,7 +22,7 @@ func (f Field) isConstant() bool {
 // withoutFigures returns the formula without its standard.
 func (c Computed) withoutFigures() Computed {
 	c.AtMost = 0
-	c.Bands = procedure.Map(c.Bands, func(b Band) Band { return Band{When: b.When} })
+	c.Bands = slicex.Map(c.Bands, func(b Band) Band { return Band{When: b.When} })
 	return c
 }
 
@@ -47,7 +48,7 @@ type NewStandard struct {
 func (p *Published) StandardSince(old *Published) *NewStandard {
 	d := p.Definition
 	s := &NewStandard{old: old, next: p}
-	s.figures = procedure.FilterMap(d.Form, func(f Field) (string, bool) {
+	s.figures = slicex.FilterMap(d.Form, func(f Field) (string, bool) {
 		return f.Name, f.hasNewFigures(old.Definition.Field(f.Name))
 	})
 	benefits := s.benefits()
@@ -67,7 +68,7 @@ func (s *NewStandard) affects(f Field) bool {
 // benefits returns the affected amounts from which nothing else is computed.
 func (s *NewStandard) benefits() []Field {
 	d := s.next.Definition
-	return procedure.Filter(d.Form, func(f Field) bool { return s.affects(f) && d.isFinalAmount(f) })
+	return slicex.Filter(d.Form, func(f Field) bool { return s.affects(f) && d.isFinalAmount(f) })
 }
 
 // Rebased returns the old version with the new figures. Refit compares the new version with it, for a form that Apply has returned.
@@ -86,7 +87,7 @@ func (s *NewStandard) Rebased() *Published {
 func (s *NewStandard) IsOnlyChange() bool {
 	essence := func(d Definition) Definition {
 		d.Format = 0
-		d.Form = procedure.Map(d.Form, func(f Field) Field {
+		d.Form = slicex.Map(d.Form, func(f Field) Field {
 			f.Help = ""
 			return f
 		})
@@ -131,7 +132,7 @@ func (r Rerated) IsAffected() bool { return len(r.Benefits)+len(r.changed) > 0 }
 
 // Changes returns the benefits that have another value.
 func (r Rerated) Changes() []procedure.AmountChange {
-	return procedure.Filter(r.Benefits, func(c procedure.AmountChange) bool { return c.Was != c.Is })
+	return slicex.Filter(r.Benefits, func(c procedure.AmountChange) bool { return c.Was != c.Is })
 }
 
 // Apply computes anew the affected values that a stored form has. who is the case's applicant.
@@ -162,7 +163,7 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 			form[f.Name] = mustMarshal(value.n)
 		}
 	}
-	out.Benefits = procedure.FilterMap(s.benefits(), func(f Field) (procedure.AmountChange, bool) {
+	out.Benefits = slicex.FilterMap(s.benefits(), func(f Field) (procedure.AmountChange, bool) {
 		change := procedure.AmountChange{Field: f.Name, Title: f.Title, Was: was.Get(f.Name).number(), Is: r.values.Get(f.Name).number()}
 		return change, change.Was != missing
 	})

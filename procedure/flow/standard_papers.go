@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -31,7 +32,7 @@ func (r Rerated) Entries(events []procedure.Event) (rows []procedure.Registered)
 func (s *NewStandard) Letter(r Rerated, applied procedure.Standard, signer string, events []procedure.Event) *procedure.IssuedLetter {
 	d := s.next.Definition
 	past := tracer{Comparison: procedure.Comparison{Was: events}}
-	owed := procedure.Map(applied.Arrears, func(a procedure.Arrear) string { return a.Field })
+	owed := slicex.Map(applied.Arrears, func(a procedure.Arrear) string { return a.Field })
 	for _, told := range slices.Backward(past.lettersInForce()) {
 		isQuoted := func(field string) bool { return told.Values[field] != "" }
 		if !slices.ContainsFunc(slices.Concat(r.changed, owed), isQuoted) {
@@ -58,7 +59,7 @@ func (s *NewStandard) RecordsPayments() bool {
 // FirstDay returns the first day, not before from, for which a case is paid. Payments that are made elsewhere are taken to begin
 // in the month after the grant. A case without a grant counts from its filing.
 func (s *NewStandard) FirstDay(from calendar.Date, events []procedure.Event) (_ calendar.Date, isGranted bool) {
-	granted, isGranted := procedure.Find(events, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
+	granted, isGranted := slicex.Find(events, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
 	if !isGranted {
 		return calendar.Later(from, calendar.DateOf(events[0].At)), false
 	}

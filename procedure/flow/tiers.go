@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The tiers of an approval and the payment should read the same amount. The checker warns the author if they do not, and the
@@ -78,7 +79,7 @@ func upperLimit(tests []Test, field string) int64 {
 
 // approvalsOfSamePost returns the first approval in l, and then the other approvals that its post gives.
 func (d *Definition) approvalsOfSamePost(l *Line) []string {
-	own, found := procedure.Find(flattenLines([]Line{*l}), asksConsent)
+	own, found := slicex.Find(flattenLines([]Line{*l}), asksConsent)
 	if !found {
 		return nil
 	}
@@ -124,7 +125,7 @@ func (d *Definition) tiersOfCase(payment string, form map[string]json.RawMessage
 			values = append(values, v)
 		}
 	}
-	return procedure.FilterMap(d.tiersBefore(payment), func(t tier) (procedure.Tier, bool) {
+	return slicex.FilterMap(d.tiersBefore(payment), func(t tier) (procedure.Tier, bool) {
 		isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
 		others := slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool { return slices.ContainsFunc(namesIn(o), isUndecided) })
 		return t.Tier, values.Hold(others)

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Facts are what the workflow knows of a form: the fields that the order names, and no others.
@@ -37,7 +38,7 @@ type Values []Value
 
 // Get returns the value of a name, or the zero Value.
 func (vs Values) Get(name string) Value {
-	return procedure.First(vs, func(v Value) bool { return v.Name == name })
+	return slicex.First(vs, func(v Value) bool { return v.Name == name })
 }
 
 // With returns a copy with more values, which replace those of the same names.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // NamedUnit is a unit that a definition names. The name tells a reader, and another district, which unit was meant.
@@ -33,7 +34,7 @@ func (w Who) placedSeat() procedure.Seat {
 	if len(w.Units) == 0 {
 		return seat
 	}
-	codes := procedure.Map(w.Units, func(u NamedUnit) string { return u.Code })
+	codes := slicex.Map(w.Units, func(u NamedUnit) string { return u.Code })
 	seat.Where, seat.Units = procedure.AtNamed, procedure.ListUnits(codes...)
 	if w.Person != nil {
 		seat.User = w.Person.Login

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A definition described in plain Chinese. These functions run while it is being edited, so they tolerate missing parts.
@@ -212,7 +213,7 @@ func (d *Definition) describeCondition(tests []Test) string {
 }
 
 func (d *Definition) describeTests(tests []Test) string {
-	parts := procedure.Map(tests, func(t Test) string { return d.describeWithAlternatives(t, len(tests) == 1) })
+	parts := slicex.Map(tests, func(t Test) string { return d.describeWithAlternatives(t, len(tests) == 1) })
 	return strings.Join(parts, "并且")
 }
 

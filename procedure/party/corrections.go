@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // corrections returns what follows when a value of a Party election is corrected. The whole election is one section.
 func corrections() procedure.CorrectionRules {
-	stages := procedure.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })
+	stages := slicex.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })
 	return procedure.CorrectionRules{
 		Names: []string{"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name", "more.name",
 			"refill.name", "refill_again.name", "secretary", "deputies"},

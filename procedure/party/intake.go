@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -93,7 +94,7 @@ func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 }
 
 func blankVotes(names []string) []Vote {
-	return procedure.Map(names, func(name string) Vote { return Vote{Name: name} })
+	return slicex.Map(names, func(name string) Vote { return Vote{Name: name} })
 }
 
 // Parties returns the parties to the case: the candidates, the write-ins and the community that elects.
@@ -252,7 +253,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 		}
 		members := f.electedMembers(pack.Values(), s.Ruling)
 		text := "委员：" + strings.Join(members, "、") + "；书记：" + listedSpelling(members, f.Secretary)
-		deputies := procedure.Map(f.Deputies, func(name string) string { return listedSpelling(members, name) })
+		deputies := slicex.Map(f.Deputies, func(name string) string { return listedSpelling(members, name) })
 		if len(deputies) > 0 {
 			text += "；副书记：" + strings.Join(deputies, "、")
 		}

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity/strokes"
 )
@@ -141,7 +142,7 @@ func (f Form) describeLeavers() (body blocks.Body) {
 
 // describeUnseated returns each member who has lost a seat, with the reason that the street gave for it: 丁一（去世）.
 func (f Form) describeUnseated(s State) []string {
-	return procedure.Map(f.Unseated, func(name string) string {
+	return slicex.Map(f.Unseated, func(name string) string {
 		for _, a := range slices.Backward(s.Answers) {
 			was, _ := Parse(a.Previous) // both forms are stored
 			is, _ := Parse(a.Form)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -148,7 +148,7 @@ func (k *checker) checkMeetingDate() {
 
 // checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected or tied write-in.
 func (k *checker) checkSheetNames(t tally) {
-	named := procedure.Map(k.form.Votes, func(v Vote) string { return v.Name })
+	named := slicex.Map(k.form.Votes, func(v Vote) string { return v.Name })
 	for _, name := range without(k.form.People, k.form.droppedOut()) {
 		if indexOfName(named, name) < 0 {
 			k.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)

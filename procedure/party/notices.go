@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -59,7 +60,7 @@ func (f Form) describeMeetings() (body blocks.Body) {
 		body = blocks.Join(body, blocks.Text(attendance))
 		for _, round := range m.Rounds {
 			slices.SortStableFunc(round.Votes, func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
-			votes := procedure.Map(round.Votes, func(v rules.Votes) string { return fmt.Sprintf("%s %d 票", v.Name, v.For) })
+			votes := slicex.Map(round.Votes, func(v rules.Votes) string { return fmt.Sprintf("%s %d 票", v.Name, v.For) })
 			body = blocks.Join(body, blocks.NamesRow(round.Title, votes))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity/strokes"
 )
@@ -56,7 +57,7 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 	}
 	if !s.IsUnfinished(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
 		r.Secretary = listedSpelling(r.Members, f.Secretary)
-		r.Deputies = procedure.Map(f.Deputies, func(name string) string { return listedSpelling(r.Members, name) })
+		r.Deputies = slicex.Map(f.Deputies, func(name string) string { return listedSpelling(r.Members, name) })
 	}
 	return r, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -73,7 +74,7 @@ func (i intake) listLockedFields(ctx context.Context, number, stage string) ([]s
 
 // describeCandidates returns the candidates in stroke order, with their particulars and what their identity numbers tell.
 func (f Form) describeCandidates() []electing.PartyCandidate {
-	return procedure.Map(f.standing(), func(name string) electing.PartyCandidate {
+	return slicex.Map(f.standing(), func(name string) electing.PartyCandidate {
 		p, _ := f.findParticulars(name)
 		c := electing.PartyCandidate{Name: name, Joined: p.Joined, Post: p.Post}
 		if card, why := identity.ParseCard(p.Card); why == "" {

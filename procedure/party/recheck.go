@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -72,7 +73,7 @@ func (f Form) ListFigures(stage string) (all []Figure) {
 func proposeFigures(stage string) func(Form, map[string]int64) map[string]any {
 	return func(f Form, _ map[string]int64) map[string]any {
 		blank := func(n Figure) Figure { return Figure{Item: n.Item, Name: n.Name} }
-		return map[string]any{secondEntryField: procedure.Map(f.ListFigures(stage), blank)}
+		return map[string]any{secondEntryField: slicex.Map(f.ListFigures(stage), blank)}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -71,7 +72,7 @@ func (k *checker) checkRefill() {
 
 // checkRefillEntries checks the day and the rows of the later meeting, and reports whether it blocked nothing.
 func (k *checker) checkRefillEntries(later Form, elected []string) bool {
-	names := procedure.Map(later.Votes, func(v Vote) string { return v.Name })
+	names := slicex.Map(later.Votes, func(v Vote) string { return v.Name })
 	barred := without(names, without(names, slices.Concat(elected, later.droppedOut())))
 	switch {
 	case later.Held.IsZero():

@@ -2,6 +2,7 @@ package party
 
 import (
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The ways in which version 1 differs from today's steps.
@@ -50,7 +51,7 @@ func declareVersion(p *procedure.Procedure) {
 	has := p.Differences.Has
 	p.NoAddedSigners = !has(AddedSigners)
 	if has(StreetOfficeDecides) {
-		p.Stages = procedure.Map(p.Stages, withoutPartyOffice)
+		p.Stages = slicex.Map(p.Stages, withoutPartyOffice)
 	}
 	p.EditStage(CandidatesByTask, Request, func(s *procedure.Stage) {
 		s.Does = "核对街道填写的届次、名额和大会日期，请示换届"

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -128,7 +129,7 @@ func (k *checker) checkAgencyTerms() {
 
 // checkAgentAccount blocks the form's agent unless exactly one agent account has that name. If none is named, it warns if accounts exist.
 func (k *checker) checkAgentAccount() {
-	names := procedure.Map(k.Agents, func(p procedure.Person) string { return p.Name })
+	names := slicex.Map(k.Agents, func(p procedure.Person) string { return p.Name })
 	a := k.form.Agency
 	switch found := len(a.peopleWithAgentName(k.Agents)); {
 	case a.Agent == "":

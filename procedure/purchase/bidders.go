@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -29,11 +30,11 @@ type Bidder struct {
 func (b Bidder) firm() identity.Firm { return identity.Firm{Name: b.Name, Code: b.Code} }
 
 func (f Form) bidderFirms() []identity.Firm {
-	return procedure.Map(f.Bidders, Bidder.firm)
+	return slicex.Map(f.Bidders, Bidder.firm)
 }
 
 func onlineFirms(offers []purchasing.OpenedOffer) []identity.Firm {
-	return procedure.Map(offers, func(o purchasing.OpenedOffer) identity.Firm { return identity.Firm{Name: o.Name, Code: o.Code} })
+	return slicex.Map(offers, func(o purchasing.OpenedOffer) identity.Firm { return identity.Firm{Name: o.Name, Code: o.Code} })
 }
 
 // firmOf returns the firm that made an offer, under the name recorded at the opening.
@@ -55,7 +56,7 @@ func (f Form) offerLabel(o Offer) string {
 
 // bidderLabel returns Bidder.Label, followed by the credit code if another bidder has the same name.
 func (f Form) bidderLabel(b Bidder) string {
-	namesakes := procedure.Count(f.Bidders, func(other Bidder) bool { return identity.SameName(other.Label(), b.Label()) })
+	namesakes := slicex.Count(f.Bidders, func(other Bidder) bool { return identity.SameName(other.Label(), b.Label()) })
 	if code, _ := identity.CreditCode(b.Code); namesakes > 1 && code != "" {
 		return nameWithCode(identity.Firm{Name: b.Label(), Code: code})
 	}
@@ -294,7 +295,7 @@ func (k *checker) receivedBidders() []Bidder {
 	if !k.areOffersWithheld() {
 		proposed.completeBidders()
 	}
-	return append(proposed.form.Bidders, procedure.Map(k.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
+	return append(proposed.form.Bidders, slicex.Map(k.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
 }
 
 // withOnlineOffer returns b with the credit code and the price of its online offer, if it has one.
@@ -321,12 +322,12 @@ func (k *checker) isLeftOver() bool {
 	if was.hasTooFewToOpen(k.rule) {
 		left = was.bidderFirms()
 	} else if failed.Evaluation != nil {
-		left = procedure.Map(slices.DeleteFunc(slices.Clone(was.Offers), func(o Offer) bool { return o.Void }), was.firmOf)
+		left = slicex.Map(slices.DeleteFunc(slices.Clone(was.Offers), func(o Offer) bool { return o.Void }), was.firmOf)
 	}
 	isMissing := func(firm identity.Firm) bool { return len(firm.Find(f.qualifiedFirms())) == 0 }
 	return len(left) == 2 && !slices.ContainsFunc(left, isMissing)
 }
 
 func (f Form) qualifiedFirms() []identity.Firm {
-	return procedure.Map(slices.DeleteFunc(slices.Clone(f.Bidders), func(b Bidder) bool { return !b.Passed }), Bidder.firm)
+	return slicex.Map(slices.DeleteFunc(slices.Clone(f.Bidders), func(b Bidder) bool { return !b.Passed }), Bidder.firm)
 }

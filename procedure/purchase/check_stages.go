@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -265,7 +266,7 @@ func (k *checker) deriveAcceptance() map[string]any {
 	if !k.form.Has(UnnumberedAcceptances) {
 		booked.Part = k.Paid + 1
 	}
-	booked.Said = procedure.Map(k.Opinions[k.Paid+1], func(opinion purchasing.Opinion) string { return opinion.Public })
+	booked.Said = slicex.Map(k.Opinions[k.Paid+1], func(opinion purchasing.Opinion) string { return opinion.Public })
 	return withText(map[string]any{"booked": booked, "pay_by": earliestPayDay(milestones)}, "served", k.Served)
 }
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -120,7 +120,7 @@ func memberSizeDeclaration(members []purchasing.ConsortiumMember) string {
 }
 
 func memberNames(members []purchasing.ConsortiumMember) []string {
-	return procedure.Map(members, func(m purchasing.ConsortiumMember) string { return m.Name })
+	return slicex.Map(members, func(m purchasing.ConsortiumMember) string { return m.Name })
 }
 
 // sameMembers reports whether two lists name the same firms with the same shares, in any order.

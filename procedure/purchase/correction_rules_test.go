@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -138,7 +139,7 @@ func TestACorrectionKnowsWhichNoticesItLeaves(t *testing.T) {
 	require.Equal(t, []string{NoticeStart, NoticeChange}, listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Budget++ })))
 	require.Empty(t, listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Contact.Name = "周七" })))
 	retracted := func(l caseLog) []string {
-		return procedure.Map(listOutcomeNotices(l.progress()), func(n procedure.PostedNotice) string { return n.What })
+		return slicex.Map(listOutcomeNotices(l.progress()), func(n procedure.PostedNotice) string { return n.What })
 	}
 	require.Equal(t, []string{"result-1", NoticeVoid}, retracted(c.awarded.fail()))
 	require.Empty(t, retracted(second))
@@ -200,7 +201,7 @@ func TestACorrectionThatGoesBackResumesTheTender(t *testing.T) {
 	require.Len(t, s.Rounds, 1)
 	require.Equal(t, []any{calendar.Date{}, true, TooFewValid}, []any{s.Rounds[0].Ended, s.ScoringPublished, s.Setback})
 	require.Equal(t, []string{"", "开标或者评审的记录经更正，已于2026年10月12日（周一）作废"},
-		procedure.Map(s.Publications, func(p Publication) string { return p.Void.String() }))
+		slicex.Map(s.Publications, func(p Publication) string { return p.Void.String() }))
 
 	alone := c.awarded.typed(func(f *Form) { f.Bidders, f.Offers = f.Bidders[:1], f.Offers[:1] }).goBack()
 	s = alone.state()

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -89,7 +90,7 @@ func TestOpenDataLinksLotsAndRenewals(t *testing.T) {
 	require.Equal(t, purchasing.InvitedLot{Title: "助餐", Need: "每日送餐", Budget: 700_000_00, Ceiling: 680_000_00}, lastDisclosed(project).Lots[0])
 	notices := disclosed(lots[0].invite().fail().invite()).Notices
 	require.Equal(t, []string{"CG-1  1", "CG-1  1", "CG-1-1-r2 CG-1 0"},
-		procedure.Map(notices, func(n purchasing.Notice) string { return fmt.Sprintf("%s %s %d", n.Process, n.Retries, n.Lot) }))
+		slicex.Map(notices, func(n purchasing.Notice) string { return fmt.Sprintf("%s %s %d", n.Process, n.Retries, n.Lot) }))
 
 	r := current(t)
 	secondYear(r)

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // ProjectNumber is the 项目编号 on the documents of a case: a lot and a renewal have that of the purchase that they continue.
@@ -65,8 +65,8 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Evaluation {
 	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
 		Finals: f.FinalRecord}
-	e.Replaced = procedure.Map(f.Replaced, func(r purchasing.Replacement) string { return r.Name + "（" + r.Why + "）" })
-	e.Collusion = procedure.Map(f.Signs, describeSign)
+	e.Replaced = slicex.Map(f.Replaced, func(r purchasing.Replacement) string { return r.Name + "（" + r.Why + "）" })
+	e.Collusion = slicex.Map(f.Signs, describeSign)
 	for _, row := range s.Bidders {
 		b := BidOf(row)
 		if blank && row.Status != purchasing.BidUnqualified {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -24,13 +25,13 @@ func dossierOf(l caseLog, unsent purchasing.Unsent) purchasing.Dossier {
 // listPapers names the documents of a dossier by their stage and round, and marks drafts and void ones.
 func listPapers(d purchasing.Dossier) string {
 	acts := slices.Concat(
-		procedure.Map(d.Solicitations, func(p purchasing.Solicitation) purchasing.Act { return p.Act }),
-		procedure.Map(d.Openings, func(p purchasing.Opening) purchasing.Act { return p.Act }),
-		procedure.Map(d.Evaluations, func(p purchasing.Evaluation) purchasing.Act { return p.Act }),
-		procedure.Map(d.Awards, func(p purchasing.Award) purchasing.Act { return p.Act }),
-		procedure.Map(d.Contracts, func(p purchasing.Contract) purchasing.Act { return p.Act }),
+		slicex.Map(d.Solicitations, func(p purchasing.Solicitation) purchasing.Act { return p.Act }),
+		slicex.Map(d.Openings, func(p purchasing.Opening) purchasing.Act { return p.Act }),
+		slicex.Map(d.Evaluations, func(p purchasing.Evaluation) purchasing.Act { return p.Act }),
+		slicex.Map(d.Awards, func(p purchasing.Award) purchasing.Act { return p.Act }),
+		slicex.Map(d.Contracts, func(p purchasing.Contract) purchasing.Act { return p.Act }),
 	)
-	return strings.Join(procedure.Map(acts, func(a purchasing.Act) string {
+	return strings.Join(slicex.Map(acts, func(a purchasing.Act) string {
 		name := fmt.Sprint(a.Stage, a.Round)
 		if a.Draft {
 			name += "(draft)"
@@ -66,7 +67,7 @@ func TestTheDocumentsListTheirCorrections(t *testing.T) {
 	t.Parallel()
 	corrected := courseOf(t).invited.on("2026-09-28").post(NoticeChange)
 	all := dossierOf(corrected, purchasing.Unsent{Stage: Change.Name, Form: []byte(`{"change": "改在三楼。"}`)}).Solicitations
-	require.Equal(t, []bool{true, false, false}, procedure.Map(all, func(s purchasing.Solicitation) bool { return s.Replaced }))
+	require.Equal(t, []bool{true, false, false}, slicex.Map(all, func(s purchasing.Solicitation) bool { return s.Replaced }))
 	corrections := all[2].Corrections
 	require.Len(t, corrections, 2)
 	require.Equal(t, day(t, "2026-09-28"), calendar.DateOf(corrections[0].At))
@@ -83,7 +84,7 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 	opening, report, contract := d.Openings[0], d.Evaluations[0], d.Contracts[0]
 	require.Equal(t, []any{true, false, "没有执照"}, []any{*opening.Bids[0].Qualified, *opening.Bids[3].Qualified, opening.Bids[3].Why})
 	require.Equal(t, []any{NoticeStart, []string{"六（回避）"}, false}, []any{report.Notice, report.Replaced, report.Failed})
-	require.Equal(t, []int{3, 2, 1, 0}, procedure.Map(report.Bids, func(b purchasing.Bid) int { return b.Rank }))
+	require.Equal(t, []int{3, 2, 1, 0}, slicex.Map(report.Bids, func(b purchasing.Bid) int { return b.Rank }))
 	require.Equal(t, "报价经修正，以大写金额为准：已确认；报价的说明和审查意见：自有食堂", report.Bids[0].Note)
 	require.Equal(t, []string{"", purchasing.BidUnqualified.Title()}, []string{report.Bids[2].Invalid, report.Bids[3].Invalid})
 	winner := d.Awards[0].Winner

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -132,7 +133,7 @@ func (k *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
 // offerInReport returns the report's offer of the bidder with that index in the form's bidders.
 func (k *checker) offerInReport(bidder int) (Offer, bool) {
 	firms := k.form.bidderFirms()
-	return procedure.Find(k.form.Offers, func(o Offer) bool {
+	return slicex.Find(k.form.Offers, func(o Offer) bool {
 		return slices.Equal(identity.Firm{Name: o.Name, Code: o.Code}.Find(firms), []int{bidder})
 	})
 }

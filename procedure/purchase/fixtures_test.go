@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
 )
@@ -208,7 +209,7 @@ func (storedCases) UnregisteredLetters(context.Context, string) ([]purchasing.Le
 }
 
 func (storedCases) UnitNames(_ context.Context, codes ...string) ([]string, error) {
-	return procedure.Map(codes, func(code string) string { return "单位" + code }), nil
+	return slicex.Map(codes, func(code string) string { return "单位" + code }), nil
 }
 
 // Incumbents returns one holder each for three posts of the street.

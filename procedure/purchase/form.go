@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -203,7 +204,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts.Colluded = f.hasCollusion()
 	facts.Scoring = f.lateScoringDigest()
 	facts.Advance = f.Advance > 0 && !f.Has(purchasing.NoCashier)
-	facts.Parts = procedure.Map(f.Parts, func(p Part) calendar.Date { return p.Day })
+	facts.Parts = slicex.Map(f.Parts, func(p Part) calendar.Date { return p.Day })
 	rule, pack, err := loadRule(r)
 	if err != nil {
 		return facts, err
@@ -229,7 +230,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 
 // CountRefused returns how many items of an acceptance failed.
 func CountRefused(checked []Checked) int {
-	return procedure.Count(checked, func(c Checked) bool { return !c.Passed })
+	return slicex.Count(checked, func(c Checked) bool { return !c.Passed })
 }
 
 // countValid returns how many offers are within the price limit and not struck out.

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/planning"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
 )
@@ -49,7 +50,7 @@ func TestNothingIsProposedForWhatACommunityHasAskedFor(t *testing.T) {
 	r.c.State = filedAs(t, "CG-1", r.Form).pass(Voices, procedure.Agree).pass(Voices, procedure.AgreeIf).state()
 	require.NotContains(t, Check(r.Form, Need.Name, r.c).Proposed, "heard")
 	require.Nil(t, usualCriteria(30))
-	require.Equal(t, []int64{1, 20, 10}, procedure.Map(usualCriteria(31), func(c purchasing.Criterion) int64 { return c.Most }))
+	require.Equal(t, []int64{1, 20, 10}, slicex.Map(usualCriteria(31), func(c purchasing.Criterion) int64 { return c.Most }))
 }
 
 func TestAStageReadsWhatItsChecksNeed(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -48,7 +49,7 @@ func TestLotsDivideTheBudgetAndTheCommunities(t *testing.T) {
 func TestAFilingHasAtMostTwentyLotsAndNoOrigin(t *testing.T) {
 	t.Parallel()
 	codes := func(f Form) []string {
-		return procedure.Map(Procedure().CheckFiledForm(encoded(t, f)), func(f procedure.Finding) string { return f.Code })
+		return slicex.Map(Procedure().CheckFiledForm(encoded(t, f)), func(f procedure.Finding) string { return f.Code })
 	}
 	f := Form{Communities: []string{"0101"}, Budget: 1_00, Lots: slices.Repeat([]Lot{{Title: "片区", Need: "送餐", Budget: 1_00}}, 20)}
 	require.Empty(t, codes(f))
@@ -144,7 +145,7 @@ func TestALotIsJudgedByTheBudgetOfItsProject(t *testing.T) {
 		c, err := i.loadContext(t.Context(), Form{}, who, day(t, "2026-10-12").Start())
 		require.NoError(t, err)
 		require.Equal(t, []any{int64(960_000_00), siblings}, []any{c.WholeBudget, c.SiblingJudges})
-		require.Equal(t, []string{"CG-2"}, procedure.Map(c.Earlier, func(b rules.Bought) string { return b.Number }))
+		require.Equal(t, []string{"CG-2"}, slicex.Map(c.Earlier, func(b rules.Bought) string { return b.Number }))
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestThePageOfAPurchaseNamesOnlyAWinnerWhoIsAnnouncedAndStands(t *testing.T) {
@@ -31,7 +32,7 @@ func TestThePageOfAPurchaseNamesOnlyAWinnerWhoIsAnnouncedAndStands(t *testing.T)
 			matter, err := intakeOf(row.log).describeMatter(t.Context(), source)
 
 			require.NoError(t, err)
-			winner, _ := procedure.Find(matter.Facts, func(f procedure.MatterFact) bool {
+			winner, _ := slicex.Find(matter.Facts, func(f procedure.MatterFact) bool {
 				return f.Title == "成交供应商"
 			})
 			assert.Equal(t, row.winner, winner.Text)

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -178,7 +179,7 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
 	b.Asked, b.Satisfied = purchasing.CountUsers(milestones)
-	hasSeveral := procedure.Count(milestones, func(m purchasing.BookedMilestone) bool { return m.Asked > 0 }) > 1
+	hasSeveral := slicex.Count(milestones, func(m purchasing.BookedMilestone) bool { return m.Asked > 0 }) > 1
 	for _, m := range milestones {
 		b.Day = calendar.Later(b.Day, m.Day)
 		for _, name := range m.Group {

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -209,7 +210,7 @@ func TestEachNoticeHasItsSectionsInOrder(t *testing.T) {
 	signed := courseOf(t).signed
 	sections := func(f Form, what string) string {
 		found := sectionHeading.FindAllStringSubmatch(written(t, f, what, signed.events...), -1)
-		return strings.Join(procedure.Map(found, func(m []string) string { return m[1] }), " ")
+		return strings.Join(slicex.Map(found, func(m []string) string { return m[1] }), " ")
 	}
 	for what, want := range map[string]string{
 		NoticeNeed:           "项目基本情况 采购需求（草案） 征求意见期限 怎样提出意见",

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -166,7 +167,7 @@ func verdictText(checked []Checked) string { return strings.Join(Verdicts(checke
 
 // Verdicts formats each item of an acceptance as a line.
 func Verdicts(checked []Checked) []string {
-	return procedure.Map(VerdictRows(checked), blocks.Block.String)
+	return slicex.Map(VerdictRows(checked), blocks.Block.String)
 }
 
 // VerdictRows returns a row for each item of an acceptance. An item that is reduced in price or cancelled is not labelled as passed.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -113,7 +114,7 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 	} {
 		all := row.facts.announce(row.stage.Name, row.answer, procedure.NoticeInputs{})
 		require.Equal(t, row.want != "", len(all) == 1, "%s %s", row.stage.Name, row.answer)
-		require.Equal(t, row.want, cmp.Or(procedure.Map(all, func(n procedure.Posted) string { return n.What })...))
+		require.Equal(t, row.want, cmp.Or(slicex.Map(all, func(n procedure.Posted) string { return n.What })...))
 	}
 }
 

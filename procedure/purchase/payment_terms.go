@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // PaymentTerms are the fields of the signing that say how the price is paid. Money is in fen.
@@ -22,7 +22,7 @@ func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPa
 	if f.Advance > 0 && len(f.Parts) > 0 {
 		parts = append(parts, AdvancePart(f.Advance, cmp.Or(signed, f.From), f.Until, f.PayWithin))
 	}
-	shares := purchasing.Apportion(f.Advance, procedure.Map(f.Parts, func(p Part) int64 { return p.Price }))
+	shares := purchasing.Apportion(f.Advance, slicex.Map(f.Parts, func(p Part) int64 { return p.Price }))
 	for i, p := range f.Parts {
 		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - shares[i], SetOff: shares[i]})
 	}

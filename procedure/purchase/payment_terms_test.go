@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/test/findingtest"
 )
@@ -76,5 +77,5 @@ func TestTheLedgerGetsTheProviderAndAStandard(t *testing.T) {
 	c, err := intakeOf(courseOf(t, func(f *Form) { f.Advance, f.Bidders[0].Code = 1_00, codeA }).signed).SignedContract(t.Context(), "CG-1")
 	require.NoError(t, err)
 	require.Equal(t, []any{codeD, map[string]string{codeA: "甲"}}, []any{c.ProviderCode, c.Others})
-	require.Equal(t, []string{"", f.Need, f.Need}, procedure.Map(c.Parts, func(p purchasing.ContractPart) string { return p.Standard }))
+	require.Equal(t, []string{"", f.Need, f.Need}, slicex.Map(c.Parts, func(p purchasing.ContractPart) string { return p.Standard }))
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -139,7 +140,7 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 		require.NoError(t, err)
 		return p
 	}
-	steps := procedure.Map(plan().Steps, func(s procedure.DayStep) string { return s.Title + " " + s.Day.String() })
+	steps := slicex.Map(plan().Steps, func(s procedure.DayStep) string { return s.Title + " " + s.Day.String() })
 	require.Equal(t, []string{"签订续签合同 2027-11-30", "服务开始 2027-12-01", "开始续签考核 2028-10-01", "第 1 期服务期满 2028-11-30"}, steps)
 	require.Equal(t, "2027-10-08", read(t, plan(Signed, "2027-10-08"), Signed))
 	r.TerminatedOn = r.From

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -182,7 +182,7 @@ func (k *checker) checkLateScoring() {
 		return
 	}
 	if !slices.EqualFunc(entered, published, func(a, b rules.Scored) bool { return a.Bidder == b.Bidder && a.Rank == b.Rank }) {
-		order := procedure.Map(published, func(r rules.Scored) string { return fmt.Sprintf("%d. %s", r.Rank, r.Bidder) })
+		order := slicex.Map(published, func(r rules.Scored) string { return fmt.Sprintf("%d. %s", r.Rank, r.Bidder) })
 		ranking := strings.Join(order, "，")
 		if isScored(f.Channel) && f.Weight != fallback.Weight {
 			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s", 100-f.Weight, 100-fallback.Weight, ranking)

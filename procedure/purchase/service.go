@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -31,7 +32,7 @@ func (f Form) milestonesOfPart(b *purchasing.ContractBook, part int) []purchasin
 	if b == nil || part < 1 || part > len(f.Parts) {
 		return nil
 	}
-	return procedure.Filter(b.Milestones, func(m purchasing.BookedMilestone) bool { return f.partOf(m) == part })
+	return slicex.Filter(b.Milestones, func(m purchasing.BookedMilestone) bool { return f.partOf(m) == part })
 }
 
 // listCancelledParts returns the parts of a case's contract, from 1, of which an agreement has left nothing.

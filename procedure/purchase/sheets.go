@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -70,7 +70,7 @@ func (k *checker) warnOfOutlyingMarks() {
 }
 
 func (f Form) judgeNames() []string {
-	return procedure.Map(f.Judges, func(j rules.Assessor) string { return j.Name })
+	return slicex.Map(f.Judges, func(j rules.Assessor) string { return j.Name })
 }
 
 // nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It averages the sheets of the
@@ -81,7 +81,7 @@ func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*b
 		if err != nil {
 			return nil, err
 		}
-		return s.Average(f.judgeNames(), procedure.Map(left, func(o rules.Offer) string { return o.Bidder }), sheets)
+		return s.Average(f.judgeNames(), slicex.Map(left, func(o rules.Offer) string { return o.Bidder }), sheets)
 	}
 	other := map[string]*big.Rat{}
 	for _, o := range f.Offers {

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // CodeSign is the code of findings on signs of collusion.
@@ -16,7 +17,7 @@ const CodeSign = "purchase.sign"
 // strike is the advice on how to exclude a bidder.
 func CheckSigns(signs []purchasing.Sign, s purchasing.Standings, undecided procedure.Weight, strike string) (found procedure.Findings) {
 	for _, sign := range signs {
-		out := procedure.Count(s.Bidders, func(b purchasing.Standing) bool {
+		out := slicex.Count(s.Bidders, func(b purchasing.Standing) bool {
 			return b.Status != purchasing.BidValid && slices.Contains(sign.Bidders, b.Label)
 		})
 		switch {

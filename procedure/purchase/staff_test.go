@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -31,7 +32,7 @@ func TestTheReportComparesItsExpertsWithThePostsOfTheStreet(t *testing.T) {
 
 			check := opened.checkAt(intakeOf(opened), Evaluation, report)
 
-			found, _ := procedure.Find(check.Findings, func(f procedure.Finding) bool {
+			found, _ := slicex.Find(check.Findings, func(f procedure.Finding) bool {
 				return f.Code == "purchase.own_expert"
 			})
 			assert.Equal(t, row.want, found.Level)

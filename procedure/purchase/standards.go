@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // The scoring rules are settled with the need, with a standard for each factor, and are published as they were reviewed.
@@ -96,7 +97,7 @@ func (f Form) scoringTerms(was Form) string {
 		return ""
 	}
 	f.ConsortiumDeduction = cmp.Or(f.ConsortiumDeduction, was.ConsortiumDeduction)
-	objective := procedure.Map(f.Criteria, func(c purchasing.Criterion) bool { return c.Objective && isScored(f.Channel) })
+	objective := slicex.Map(f.Criteria, func(c purchasing.Criterion) bool { return c.Objective && isScored(f.Channel) })
 	return fmt.Sprint(f.scoringText(), f.standardsText(), objective)
 }
 

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -135,7 +135,7 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 		if mean, err := scoring.Average(s.Experts, []string{b.Label}, correct); err == nil {
 			means[b.Label] = mean[b.Label]
 			for factor := range s.Criteria {
-				sum := procedure.Sum(correct, func(sheet rules.ScoreSheet) int64 { return sheet.Marks[factor] })
+				sum := slicex.Sum(correct, func(sheet rules.ScoreSheet) int64 { return sheet.Marks[factor] })
 				b.Means = append(b.Means, big.NewRat(sum, 100*int64(len(correct))).FloatString(2))
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestTheFilingWarnsOfAServiceBeforeTheSigningInItsForecast(t *testing.T) {
@@ -14,19 +15,19 @@ func TestTheFilingWarnsOfAServiceBeforeTheSigningInItsForecast(t *testing.T) {
 	l := filedAs(t, "", current(t).Form)
 	isEarly := func(f procedure.Finding) bool { return f.Code == "purchase.term_early" }
 	check := l.checkAt(intakeOf(), procedure.Stage{}, l.form)
-	signing := procedure.First(check.Plan, func(s procedure.PlanStep) bool { return s.Title == "签订合同" })
-	warning := procedure.First(check.Findings, isEarly)
+	signing := slicex.First(check.Plan, func(s procedure.PlanStep) bool { return s.Title == "签订合同" })
+	warning := slicex.First(check.Findings, isEarly)
 	require.Equal(t, procedure.Warn, warning.Level)
 	require.Contains(t, warning.Message, day(t, signing.DueDay).Long())
 
 	l.form.From = check.Proposed["from"].(calendar.Date)
-	require.Empty(t, procedure.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Findings, isEarly))
+	require.Empty(t, slicex.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Findings, isEarly))
 }
 
 func TestTheForecastHasThreeMainDays(t *testing.T) {
 	t.Parallel()
 	l := filedAs(t, "", current(t).Form)
-	main := procedure.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan, func(s procedure.PlanStep) bool { return s.Main })
+	main := slicex.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan, func(s procedure.PlanStep) bool { return s.Main })
 	require.Len(t, main, 3)
 	require.Equal(t, "签订合同", main[2].Title)
 }

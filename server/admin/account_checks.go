@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -140,7 +141,7 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 	if err != nil {
 		return nil, err
 	}
-	chosen := procedure.Index(in.Body.Changes, func(id string) (string, bool) { return id, true })
+	chosen := slicex.Index(in.Body.Changes, func(id string) (string, bool) { return id, true })
 	var controls []record.Control
 	for _, a := range accounts {
 		switch {

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -27,8 +28,8 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 	view := Calendars{Version: cal.Version()}
 	for _, t := range cal.Years() {
 		y := CalendarYear{Year: t.Year, Loaded: true, Source: t.Source, Version: t.Version, Holidays: t.Holidays}
-		y.Off = procedure.Map(t.Off, calendar.Date.String)
-		y.Work = procedure.Map(t.Work, calendar.Date.String)
+		y.Off = slicex.Map(t.Off, calendar.Date.String)
+		y.Work = slicex.Map(t.Work, calendar.Date.String)
 		if err := t.Validate(); err != nil { // it was loaded under laxer validation
 			y.Problem = err.Error()
 		}

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -95,7 +96,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	v.Provinces = procedure.Map(provinces, func(p rules.Province) RuleProvince { return RuleProvince(p) })
+	v.Provinces = slicex.Map(provinces, func(p rules.Province) RuleProvince { return RuleProvince(p) })
 	if v.Packs, err = packsOf(now.Rules); err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	v.Joined = procedure.Map(streets, func(street administeredDistrict) RuleDistrict { return RuleDistrict{street.Code, street.Name} })
+	v.Joined = slicex.Map(streets, func(street administeredDistrict) RuleDistrict { return RuleDistrict{street.Code, street.Name} })
 	v.Confirmers, err = s.ruleConfirmers(ctx, d.Path, proposer)
 	return rest.Answer(v), err
 }
@@ -236,7 +237,7 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	case strings.TrimSpace(in.Body.Reason) == "":
 		return nil, procedure.Invalidf(rules.CodeOverrideReason, "请写明修改的理由。")
 	}
-	lines := procedure.Map(changes, RuleChange.String)
+	lines := slicex.Map(changes, RuleChange.String)
 	version := record.RuleVersion{District: d.Code, Version: now.Version + 1, Rules: next}
 	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{ID: rand.Text(), Label: "修改规则", Details: fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
 		Sentence: strings.Join(lines, "；"), Reason: strings.TrimSpace(in.Body.Reason)}, record.Watched{Rules: &version})

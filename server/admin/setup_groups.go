@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -43,13 +44,13 @@ func groupsOf(setup record.DistrictSetup) []ProcedureGroup {
 // newDistrictSetup returns the choices of a district that is created in the browser: only the first group is in use.
 func newDistrictSetup() record.DistrictSetup {
 	setup := record.DistrictSetup{Unconfirmed: true}
-	setup.Unused = procedure.Map(groupsOf(setup)[1:], func(g ProcedureGroup) string { return g.Key })
+	setup.Unused = slicex.Map(groupsOf(setup)[1:], func(g ProcedureGroup) string { return g.Key })
 	return setup
 }
 
 // describeGroupsInUse lists the titles of the groups that setup uses.
 func describeGroupsInUse(setup record.DistrictSetup) string {
-	titles := procedure.FilterMap(groupsOf(setup), func(g ProcedureGroup) (string, bool) { return g.Title, g.InUse })
+	titles := slicex.FilterMap(groupsOf(setup), func(g ProcedureGroup) (string, bool) { return g.Title, g.InUse })
 	return cmp.Or(strings.Join(titles, "、"), "只有本区设计的事项")
 }
 
@@ -87,7 +88,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 
 // groupsOtherThan returns the keys of the groups that are not among keys. It refuses an unknown key.
 func groupsOtherThan(keys []string) ([]string, error) {
-	all := procedure.Map(groupsOf(record.DistrictSetup{}), func(g ProcedureGroup) string { return g.Key })
+	all := slicex.Map(groupsOf(record.DistrictSetup{}), func(g ProcedureGroup) string { return g.Key })
 	for _, key := range keys {
 		if !slices.Contains(all, key) {
 			return nil, procedure.Invalidf("setup.group", "没有「%.40s」这一类事项。", key)

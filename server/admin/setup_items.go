@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // The states of a SetupItem.
@@ -101,7 +102,7 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 // accountsItem returns the setup item that says whether anybody can work on cases, and which accounts have no post.
 func accountsItem(users []record.User) SetupItem {
 	item := SetupItem{Key: "accounts", Title: "账号", State: setupDone, Link: SetupLink{"查看账号", "/admin/users"}, Text: fmt.Sprintf("%d 个在用的账号。", len(users))}
-	idle := procedure.FilterMap(users, func(u record.User) (string, bool) { return u.Name, len(u.Posts) == 0 })
+	idle := slicex.FilterMap(users, func(u record.User) (string, bool) { return u.Name, len(u.Posts) == 0 })
 	switch {
 	case !slices.ContainsFunc(users, worksOnCases):
 		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有办理业务的人。"

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -75,7 +76,7 @@ func (s *Service) reissuePasswords(ctx context.Context, in *rest.Body[PasswordOr
 		return nil, err
 	}
 	var change record.Staffing
-	change.Users = procedure.Map(people, func(p StaffPerson) record.User { return record.User{ID: p.User} })
+	change.Users = slicex.Map(people, func(p StaffPerson) record.User { return record.User{ID: p.User} })
 	passwords, err := FirstPasswords(&change)
 	if err != nil {
 		return nil, err

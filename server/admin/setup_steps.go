@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // SetupStep is one of the four steps with which a district starts. No step blocks another, or a filing.
@@ -21,7 +22,7 @@ type SetupStep struct {
 
 // item returns the item with a key, or the zero value.
 func (v Setup) item(key string) SetupItem {
-	return procedure.First(v.Items, func(item SetupItem) bool { return item.Key == key })
+	return slicex.First(v.Items, func(item SetupItem) bool { return item.Key == key })
 }
 
 // staffStep is done once there are communities, and people who work on cases.

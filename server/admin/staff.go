@@ -20,6 +20,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
 )
@@ -79,7 +80,7 @@ func (s *Service) getStaffTemplate(ctx context.Context, _ *rest.None) (*rest.Str
 	if err != nil {
 		return nil, err
 	}
-	titles := procedure.Map(custom, func(c CustomPostView) string { return c.Title })
+	titles := slicex.Map(custom, func(c CustomPostView) string { return c.Title })
 	content, err := staff.Template(slices.Compact(titles)...)
 	return rest.File("单位人员岗位表.xlsx", rest.XLSX, content), err
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/platform/dberror"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -110,7 +111,7 @@ func (s *Service) EndSessions(ctx context.Context, user string, match func(Store
 	if err != nil {
 		return err
 	}
-	names := procedure.FilterMap(all, func(h StoredSession) (string, bool) { return h.name, match(h) })
+	names := slicex.FilterMap(all, func(h StoredSession) (string, bool) { return h.name, match(h) })
 	if len(names) == 0 {
 		return nil
 	}

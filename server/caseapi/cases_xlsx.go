@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -42,7 +43,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		return nil, err
 	}
 	units := access.From(ctx).Units()
-	kinds := procedure.Index(s.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, procedure.Procedure) { return p.Kind, p })
+	kinds := slicex.Index(s.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, procedure.Procedure) { return p.Kind, p })
 	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60},
 		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点"}}
 	for _, row := range rows {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -46,7 +47,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 			starters = cases.StartingSigners(signers, p)
 			card.WhyNot, card.MayPrepare = no.Message, len(starters) > 0
 		}
-		card.Posts = procedure.Map(starters, func(in *access.Principal) record.Post { return in.Active })
+		card.Posts = slicex.Map(starters, func(in *access.Principal) record.Post { return in.Active })
 		card.MayStart = card.WhyNot == ""
 		cards = append(cards, card)
 	}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -62,7 +63,7 @@ func (s *Service) draftView(ctx context.Context, d record.Draft) (*rest.Reply[Dr
 
 // draftViews returns drafts with their attachments, so that a reopened form can show the file names.
 func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]DraftView, error) {
-	ids := procedure.FlatMap(drafts, func(d record.Draft) []string { return d.Files })
+	ids := slicex.FlatMap(drafts, func(d record.Draft) []string { return d.Files })
 	files, err := s.Reader.Attachments(ctx, ids)
 	views := make([]DraftView, 0, len(drafts))
 	for _, d := range drafts {

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -122,7 +123,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 
 // withStartDay returns a unchanged unless all items of hits start after today. It then names the first day, and turns "yes" into "ask".
 func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
-	starts := procedure.Map(hits, func(h procedure.ListHit) string { return h.Item.Start })
+	starts := slicex.Map(hits, func(h procedure.ListHit) string { return h.Item.Start })
 	if len(starts) == 0 || slices.Min(starts) <= today.String() {
 		return a
 	}
@@ -154,7 +155,7 @@ func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hi
 		return yes, nil
 	}
 	const named = 5
-	names := procedure.Map(bound[:min(len(bound), named)], func(code string) string { return units[code].Name })
+	names := slicex.Map(bound[:min(len(bound), named)], func(code string) string { return units[code].Name })
 	only := "只对" + strings.Join(names, "、")
 	if len(bound) > named {
 		only += fmt.Sprintf("等 %d 个社区", len(bound))

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -40,7 +41,7 @@ func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	numbers := procedure.Map(alike, func(a procedure.AlikeCase) string { return a.Number })
+	numbers := slicex.Map(alike, func(a procedure.AlikeCase) string { return a.Number })
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, a := range alike {
 		a.Visible = visible[a.Number]

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/servertest"
 )
 
@@ -217,7 +218,7 @@ func TestTheHolderOfATaskReadsNoMoreRowsInLaterMonths(t *testing.T) {
 	rows := countRows()
 	c.pass(50)
 	require.Equal(t, rows, countRows())
-	types := procedure.Map(briefed, func(e procedure.Event) procedure.EventType { return e.Type })
+	types := slicex.Map(briefed, func(e procedure.Event) procedure.EventType { return e.Type })
 	require.Equal(t, procedure.CaseStarted, types[0])
 	require.Equal(t, []procedure.EventType{procedure.CasePhased, procedure.OpinionCorrected}, types[len(types)-2:])
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sync"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // The paths of a definition are what takes memory and rehearsal time, so both are bounded by the number of their steps.
@@ -32,7 +32,7 @@ type checkResult struct {
 func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	proof := flow.CheckWithDoubts(d)
 	c := &checkResult{digest: digest, flaws: proof.Flaws}
-	c.steps = procedure.Sum(proof.Ways, func(way flow.Way) int { return len(way.Steps) })
+	c.steps = slicex.Sum(proof.Ways, func(way flow.Way) int { return len(way.Steps) })
 	if c.steps > maxSteps {
 		c.flaws = []flow.Flaw{{Code: "size", Message: fmt.Sprintf("各条路加起来要办 %d 次，最多能预演 %d 次：请减少答复或定期办理的次数，或者拆成两个事项", c.steps, maxSteps)}}
 		c.steps = 0
@@ -43,7 +43,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	c.doubts = proof.Doubts
 	d = d.Expand()
 	c.paths, c.unlawful = proof.Ways, flow.CheckLaw(d)
-	c.descriptions = procedure.Map(c.paths, d.Summarize)
+	c.descriptions = slicex.Map(c.paths, d.Summarize)
 	return c
 }
 
@@ -119,7 +119,7 @@ func (cs *checkCache) add(c *checkResult) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	cs.results = append(cs.results, c)
-	steps := procedure.Sum(cs.results, func(c *checkResult) int { return c.steps })
+	steps := slicex.Sum(cs.results, func(c *checkResult) int { return c.steps })
 	for len(cs.results) > maxCachedTexts || steps > maxCachedSteps {
 		steps -= cs.results[0].steps
 		cs.results = slices.Delete(cs.results, 0, 1)

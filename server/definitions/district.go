@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // NamedUnitRow is a unit that a definition can name, with the posts that are held in it.
@@ -51,7 +52,7 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	}
 	for _, level := range []procedure.Level{procedure.Department, procedure.District, procedure.Street, procedure.Community} {
 		for _, u := range roster.Units(level) {
-			offices := procedure.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel { return PostLevel{r, r.Title(), r.Level()} })
+			offices := slicex.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel { return PostLevel{r, r.Title(), r.Level()} })
 			list.Units = append(list.Units, NamedUnitRow{u.Code, u.Name, u.Level, held[u.Code], offices})
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -56,7 +57,7 @@ type MigrationView struct {
 func (s *Service) migrationView(ctx context.Context, m record.Migration) *rest.Reply[MigrationView] {
 	who := access.From(ctx)
 	mine := m.By.User == who.User.ID
-	awaited := procedure.FilterMap(m.Approvals, func(a record.StandardApproval) (string, bool) { return describePost(a.Post), m.Awaits(a) })
+	awaited := slicex.FilterMap(m.Approvals, func(a record.StandardApproval) (string, bool) { return describePost(a.Post), m.Awaits(a) })
 	if s.isWaiting(m) {
 		m.State = record.MigrationWaiting
 	}

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -141,7 +142,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	}
 	found.flaws = append(found.flaws, d.text.CheckConnections(registered)...)
 	found.flaws = append(found.flaws, proof.unlawful...)
-	held := procedure.Index(roster.Posts(), func(post record.Post) (procedure.Role, bool) { return post.Role, true })
+	held := slicex.Index(roster.Posts(), func(post record.Post) (procedure.Role, bool) { return post.Role, true })
 	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
 		isApart := p.Street != "" && d.text.Street != nil && p.Street != d.text.StreetCode() // two streets may each have a 请假

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -83,7 +84,7 @@ func (acting actingPosts) findOwnApprovals(who *access.Principal, m record.Migra
 }
 
 func (acting actingPosts) listOwnArrears(who *access.Principal, m record.Migration) []record.OpenArrear {
-	return procedure.Filter(m.Arrears, func(a record.OpenArrear) bool {
+	return slicex.Filter(m.Arrears, func(a record.OpenArrear) bool {
 		_, holds := who.ActorFor(acting[a.Payer], m.Kind)
 		return holds
 	})
@@ -208,7 +209,7 @@ func (s *Service) settleArrears(ctx context.Context, in *rest.KindBody[ArrearsSe
 		return nil, err
 	}
 	isNamed := func(a record.OpenArrear) bool { return slices.Contains(in.Body.Arrears, arrearID(a)) }
-	settled := procedure.Filter(acting.listOwnArrears(access.From(ctx), m), isNamed)
+	settled := slicex.Filter(acting.listOwnArrears(access.From(ctx), m), isNamed)
 	if len(settled) != len(in.Body.Arrears) {
 		return nil, procedure.Errorf(procedure.NotFound, "standard.arrears", "补发清单已经有变化，请刷新以后再看。")
 	}

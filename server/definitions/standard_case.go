@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file finds what the new standard of a benefit means for one case: who confirms it, and which papers and arrears follow.
@@ -104,7 +105,7 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 func lastAmountDue(a procedure.Arrear, events []procedure.Event) int64 {
 	for _, e := range slices.Backward(events) {
 		if standard := e.AsStandard(); standard != nil {
-			if earlier, found := procedure.Find(standard.Arrears, a.IsOfSamePayment); found {
+			if earlier, found := slicex.Find(standard.Arrears, a.IsOfSamePayment); found {
 				return earlier.Is
 			}
 		}
@@ -124,7 +125,7 @@ func (s *Service) findUnrecordedArrears(ctx context.Context, t *migrationTrial, 
 		return nil, nil
 	}
 	changes, err := s.findPaidChanges(ctx, t, events, since)
-	arrears := procedure.Map(changes, func(c procedure.AmountChange) procedure.Arrear { return procedure.Arrear{AmountChange: c} })
+	arrears := slicex.Map(changes, func(c procedure.AmountChange) procedure.Arrear { return procedure.Arrear{AmountChange: c} })
 	arrears = append(arrears, listBackdatedChanges(events, since)...)
 	for i := range arrears {
 		arrears[i].Day = since
@@ -151,7 +152,7 @@ func listBackdatedChanges(events []procedure.Event, since calendar.Date) []proce
 		}
 		changes := earlier.Changes
 		if len(changes) == 0 { // see findPaidChanges
-			changes = procedure.FilterMap(earlier.Arrears, func(a procedure.Arrear) (procedure.AmountChange, bool) {
+			changes = slicex.FilterMap(earlier.Arrears, func(a procedure.Arrear) (procedure.AmountChange, bool) {
 				return a.AmountChange, a.Until.IsZero()
 			})
 		}
@@ -159,7 +160,7 @@ func listBackdatedChanges(events []procedure.Event, since calendar.Date) []proce
 			all.Add(record.OpenArrear{Arrear: procedure.Arrear{AmountChange: change, Until: counted}})
 		}
 	}
-	return procedure.Map(all, func(a record.OpenArrear) procedure.Arrear { return a.Arrear })
+	return slicex.Map(all, func(a record.OpenArrear) procedure.Arrear { return a.Arrear })
 }
 
 // findPaidChanges returns what the new standard changes in the last amounts that were paid by the old one since a day. These

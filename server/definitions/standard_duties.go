@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // listOldStandards returns the versions of a kind whose standard differs from that of a later version. It reads only the catalogue.
@@ -28,7 +29,7 @@ func (s *Service) listOldStandards(ctx context.Context, kind procedure.Kind, ver
 
 // listOldStandardDuties returns a duty for each definition with running cases on an old standard that no order will move.
 func (s *Service) listOldStandardDuties(ctx context.Context, _ awaited.DutyFilter) ([]awaited.Duty, error) {
-	designed := procedure.Filter(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Definition != "" })
+	designed := slicex.Filter(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Definition != "" })
 	return awaited.CollectDuties(designed, func(p procedure.Procedure) ([]awaited.Duty, error) { return s.findOldStandardDuty(ctx, p) })
 }
 
@@ -87,7 +88,7 @@ func (s *Service) findAdministrators(ctx context.Context, p procedure.Procedure)
 	tree := record.Tree(units)
 	all, err := s.Cases.FindOfficers(ctx, p.District, []procedure.Role{procedure.Admin})
 	for _, street := range []string{tree.Successor(p.Street), ""} {
-		if own := procedure.Filter(all, func(h procedure.Holder) bool { return tree.StreetOf(h.Unit) == street }); len(own) > 0 {
+		if own := slicex.Filter(all, func(h procedure.Holder) bool { return tree.StreetOf(h.Unit) == street }); len(own) > 0 {
 			return own, nil
 		}
 	}
@@ -105,7 +106,7 @@ func (s *Service) findActingPosts(ctx context.Context, m record.Migration, filte
 		return nil, err
 	}
 	acting := actingPosts{}
-	for _, a := range procedure.Filter(m.Approvals, m.Awaits) {
+	for _, a := range slicex.Filter(m.Approvals, m.Awaits) {
 		acting[a.Post] = a.Post
 	}
 	for _, a := range m.Arrears {

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A case that has ended keeps its version and its record. What it was paid since the day of a new standard still leaves arrears.
@@ -31,7 +32,7 @@ func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error 
 		case len(arrears) == 0:
 			continue
 		default:
-			if err := s.askApprover(ctx, m, t, strings.Join(procedure.Map(arrears, procedure.Arrear.Describe), "；")); err != nil {
+			if err := s.askApprover(ctx, m, t, strings.Join(slicex.Map(arrears, procedure.Arrear.Describe), "；")); err != nil {
 				return err
 			}
 		}
@@ -78,7 +79,7 @@ func (s *Service) findEndedArrears(ctx context.Context, m record.Migration, t *m
 	for _, a := range due {
 		net.Add(record.OpenArrear{Arrear: a, Case: t.kase.Number})
 	}
-	return procedure.Map(net, func(a record.OpenArrear) procedure.Arrear { return a.Arrear }), nil
+	return slicex.Map(net, func(a record.OpenArrear) procedure.Arrear { return a.Arrear }), nil
 }
 
 // findLastPaidForm returns the form of an ended case before its last answer, which may have changed it in order to stop the benefit.

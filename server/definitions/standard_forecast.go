@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file tells an official of the arrears that are not in the list yet.
@@ -38,7 +39,7 @@ func (s *Service) forecastArrears(ctx context.Context, m record.Migration, numbe
 	if procedure.AsError(err) != nil { // the order reports it when the case is to move
 		return nil
 	}
-	order.Arrears = append(order.Arrears, procedure.Map(arrears, amountOf)...)
+	order.Arrears = append(order.Arrears, slicex.Map(arrears, amountOf)...)
 	return err
 }
 

@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // answerDays is how many days after it was written feedback is expected to be answered.
@@ -29,7 +30,7 @@ func (s *Service) listDuties(ctx context.Context, _ awaited.DutyFilter) (duties 
 		if readers := r.readers(f); len(readers) > 0 {
 			duties = append(duties, awaited.Duty{
 				Key: "feedback/" + f.ID, Title: "答复", Matter: "投诉建议 " + f.ID, Page: "/feedback?tab=waiting",
-				Holders: procedure.Map(readers, asHolder), Except: []string{f.User, f.About},
+				Holders: slicex.Map(readers, asHolder), Except: []string{f.User, f.About},
 				Since: f.At, Day: calendar.DateOf(f.At).AddDays(answerDays), Announced: true, Unreported: true,
 			})
 		}

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -77,20 +78,20 @@ func Extensions(modules []Module) (all []cases.Extension) {
 
 // Documents returns the kinds of document of all modules.
 func Documents(modules []Module) []document.Kind {
-	return procedure.FlatMap(modules, func(m Module) []document.Kind { return m.Documents })
+	return slicex.FlatMap(modules, func(m Module) []document.Kind { return m.Documents })
 }
 
 // Duties returns the sources of duties of all modules.
 func Duties(modules []Module) []awaited.DutySource {
-	return procedure.FlatMap(modules, func(m Module) []awaited.DutySource { return m.Duties })
+	return slicex.FlatMap(modules, func(m Module) []awaited.DutySource { return m.Duties })
 }
 
 // Checks returns the health checks of all modules.
 func Checks(modules []Module) []Check {
-	return procedure.FlatMap(modules, func(m Module) []Check { return m.Checks })
+	return slicex.FlatMap(modules, func(m Module) []Check { return m.Checks })
 }
 
 // Topics returns the overview's topics of all modules.
 func Topics(modules []Module) []record.Topic {
-	return procedure.FilterMap(modules, func(m Module) (record.Topic, bool) { return m.Topic, m.Topic.Title != "" })
+	return slicex.FilterMap(modules, func(m Module) (record.Topic, bool) { return m.Topic, m.Topic.Title != "" })
 }

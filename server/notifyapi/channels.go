@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -43,7 +44,7 @@ func (s *Service) callerChannelPlan(ctx context.Context) (notify.Plan, error) {
 
 // routeViews lists every kind of message with its channels under p and its default channels.
 func routeViews(p notify.Plan) []RouteView {
-	return procedure.Map(notify.Kinds(), func(k notify.Kind) RouteView {
+	return slicex.Map(notify.Kinds(), func(k notify.Kind) RouteView {
 		return RouteView{Kind: k, Title: k.Title(), Route: p.Route(k), Default: notify.DefaultRoute(k)}
 	})
 }

@@ -6,7 +6,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -14,7 +14,7 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 	page, err := s.Notifying.Messages.Messages(ctx, access.From(ctx).User.ID, in.Unread, in.After, in.Limit)
 	out := record.Page[MessageView]{Next: page.Next, Items: make([]MessageView, 0, len(page.Items))}
 	for _, d := range page.Items {
-		communities := procedure.Map(d.Message.Ending, func(e notify.Ending) string { return e.Community })
+		communities := slicex.Map(d.Message.Ending, func(e notify.Ending) string { return e.Community })
 		out.Items = append(out.Items, MessageView{
 			Communities: communities, Contract: d.Message.Contract, Page: d.Message.Page,
 			Tasks: d.Message.ListedTasks(), Cases: d.Message.ListedCases(),

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/module"
 	"gongzhi/server/rest"
 )
@@ -131,7 +132,7 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 func (s *Service) listTemplates(ctx context.Context, _ *rest.None) (*rest.Reply[TemplateList], error) {
 	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
 	out := TemplateList{Fields: notify.FieldNames()}
-	out.Items = procedure.Map(notify.Kinds(), func(k notify.Kind) TemplateView { return templateView(k, edits) })
+	out.Items = slicex.Map(notify.Kinds(), func(k notify.Kind) TemplateView { return templateView(k, edits) })
 	return rest.Answer(out), err
 }
 

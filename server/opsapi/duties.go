@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // draftWatchedDays is how long a batch asks for its confirmation. A batch cannot be declined: one that is not wanted stays a draft.
@@ -63,7 +64,7 @@ func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.
 		}
 		roles = procedure.SeparatedRoles()
 		if w.Rules == nil {
-			roles = procedure.Filter(roles, func(r procedure.Role) bool { return r != by.Role })
+			roles = slicex.Filter(roles, func(r procedure.Role) bool { return r != by.Role })
 			d.Except = append(d.Except, w.Subject())
 		}
 	}

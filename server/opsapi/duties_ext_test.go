@@ -7,7 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/servertest"
 )
 
@@ -20,6 +20,6 @@ func TestConfirmationsAreOnTheDesksOfThoseWhoMayGiveThem(t *testing.T) {
 	for login, want := range map[string][]string{
 		"operator": {"proposal/r1"}, "inspector": {"batch/b1", "proposal/r1"}, "auditor": {"proposal/r2"}, "admin": nil, "clerk": nil,
 	} {
-		require.ElementsMatch(t, want, procedure.Map(w.DutiesOf(login), func(d cases.DutyView) string { return d.ID }), login)
+		require.ElementsMatch(t, want, slicex.Map(w.DutiesOf(login), func(d cases.DutyView) string { return d.ID }), login)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -42,7 +43,7 @@ func (s *Service) listIncidents(ctx context.Context, in *incidentsInput) (*rest.
 
 func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]IncidentView, error) {
 	units := access.From(ctx).Units()
-	ids := procedure.Map(list, func(one ops.Incident) string { return one.ID })
+	ids := slicex.Map(list, func(one ops.Incident) string { return one.ID })
 	cases, err := s.Incidents.FirstCases(ctx, access.From(ctx).Scope, ids, shownCases)
 	views := make([]IncidentView, len(list))
 	for i, one := range list {

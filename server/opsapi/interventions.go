@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // isIntervention reports whether a repair ends a case or sends it back, so that no party to the case may order or approve it.
@@ -59,7 +60,7 @@ func (s *Service) findRecusedConfirmers(ctx context.Context, p ops.Proposal) (re
 	if err != nil {
 		return nil, err
 	}
-	users := procedure.Map(posts, func(post record.Post) string { return post.User })
+	users := slicex.Map(posts, func(post record.Post) string { return post.User })
 	for _, a := range p.Cases {
 		parties, err := s.Cases.FindParties(ctx, a.Number, users...)
 		if err != nil {

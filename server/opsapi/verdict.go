@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/module"
 )
 
@@ -28,7 +29,7 @@ type HealthVerdict struct {
 
 // overallHealth combines the health of the components, the detectors and their incidents, and the modules' checks.
 func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict {
-	all := procedure.Map(h.Troubles, func(t Trouble) module.Condition { return t.Condition })
+	all := slicex.Map(h.Troubles, func(t Trouble) module.Condition { return t.Condition })
 	if h.Database.Error == "" { // without the database the checks cannot run
 		own := []module.Check{module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, technicalIncidentConditions)}
 		for _, check := range append(own, s.Checks...) {
@@ -66,7 +67,7 @@ func severity(l module.Level) int {
 
 // freshness rates how stale the incident list may be, by the oldest of the detectors' last successful runs.
 func (v RunsView) freshness() module.Condition {
-	never := procedure.FilterMap(v.Runs, func(r RunView) (string, bool) { return "「" + r.Title + "」", r.LastOK == nil })
+	never := slicex.FilterMap(v.Runs, func(r RunView) (string, bool) { return "「" + r.Title + "」", r.LastOK == nil })
 	lag := time.Duration(v.Lag) * time.Second
 	switch {
 	case len(v.Runs) == 0:

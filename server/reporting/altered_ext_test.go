@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/reporting"
 	"gongzhi/server/servertest"
 	"gongzhi/server/servertest/votetest"
@@ -51,7 +52,7 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 	count := func(who, query string) []int {
 		var v reporting.PerformanceView
 		shows(w, who, "/reports/performance?"+query, &v)
-		return procedure.Map(v.Altered, func(a reporting.AlteredFigure) int { return a.Cases })
+		return slicex.Map(v.Altered, func(a reporting.AlteredFigure) int { return a.Cases })
 	}
 	require.Equal(t, []int{0, 0, 1, 0, 0}, count("office", ""), "a case counts once")
 	for _, query := range []string{"from=2026-08-01&to=2026-08-31", "kind=consent", "unit=XW-01"} {

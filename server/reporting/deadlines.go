@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -115,7 +116,7 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 		row.add(c)
 		v.Total.add(c)
 	}
-	v.Units = procedure.Map(codesInTreeOrder(units, rows), func(code string) DueUnit { return *rows[code] })
+	v.Units = slicex.Map(codesInTreeOrder(units, rows), func(code string) DueUnit { return *rows[code] })
 	return rest.Answer(v), nil
 }
 

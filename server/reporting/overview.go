@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -104,7 +105,7 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 		}
 	}
 	v.Name = strings.Join(tops, "、")
-	f.Ended = procedure.FlatMap(s.Topics, func(t record.Topic) []procedure.Kind { return t.Kinds })
+	f.Ended = slicex.FlatMap(s.Topics, func(t record.Topic) []procedure.Kind { return t.Kinds })
 	o, err := s.Reader.Overview(ctx, scope, f)
 	if err != nil {
 		return nil, err
@@ -149,7 +150,7 @@ func coveredUnits(scope record.Scope, units map[string]record.Unit, area string)
 func causesOf(o record.Overview) (causes []OverviewCause) {
 	for _, focus := range record.StuckCauses() {
 		cause := OverviewCause{Focus: focus, Title: focus.Title()}
-		cause.Cases = procedure.Sum(o.Segments, func(n record.SegmentCount) int { return n.Focus[focus] })
+		cause.Cases = slicex.Sum(o.Segments, func(n record.SegmentCount) int { return n.Focus[focus] })
 		if cause.Cases > 0 {
 			causes = append(causes, cause)
 		}
@@ -159,7 +160,7 @@ func causesOf(o record.Overview) (causes []OverviewCause) {
 
 // groupByTopic returns the case counts of each procedure that has cases, grouped under s.Topics. others lists those without a topic.
 func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
-	topics = procedure.Map(s.Topics, func(t record.Topic) OverviewTopic { return OverviewTopic{Title: t.Title} })
+	topics = slicex.Map(s.Topics, func(t record.Topic) OverviewTopic { return OverviewTopic{Title: t.Title} })
 	for _, p := range s.Cases.Catalog() {
 		k := countKind(p, o)
 		if k.Open+k.Ended == 0 {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -154,7 +155,7 @@ func (s *Service) listRegisterRows(ctx context.Context, in *registerRowsInput) (
 		}
 	}
 	out := record.Page[RegisterRowView]{Next: page.Next}
-	out.Items = procedure.Map(page.Items, func(row record.RegisterRow) RegisterRowView { return registerRowView(row, units) })
+	out.Items = slicex.Map(page.Items, func(row record.RegisterRow) RegisterRowView { return registerRowView(row, units) })
 	return rest.Answer(out), nil
 }
 

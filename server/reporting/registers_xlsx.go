@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -64,7 +65,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	if err := s.addPrivateCells(ctx, rows); err != nil {
 		return nil, err
 	}
-	out.Rows = procedure.Map(rows, func(row record.RegisterRow) []any { return registerLine(row, columns, units) })
+	out.Rows = slicex.Map(rows, func(row record.RegisterRow) []any { return registerLine(row, columns, units) })
 	title := f.Register + " " + s.Clock.Today()
 	content, err := table.Workbook(title, []table.Sheet{out}, in.DateColumns(dates...)...)
 	return rest.File(title+".xlsx", rest.XLSX, content), err

@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/platform/dberror"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // ProblemType is the media type of a problem.
@@ -113,7 +114,7 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		}
 		p := NewProblem(status, refusal.Code, procedure.FullStop(refusal.Message))
 		p.Kept = refusal.Kept
-		p.Errors = procedure.Map(refusal.Fields, func(f procedure.FieldError) ProblemError { return ProblemError(f) })
+		p.Errors = slicex.Map(refusal.Fields, func(f procedure.FieldError) ProblemError { return ProblemError(f) })
 		return p
 	case errors.As(err, new(FileStoreError)) && !dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the file store fails", "error", err)

@@ -9,7 +9,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Page is a part of the site that the server renders itself, outside the API and the console.
@@ -54,7 +54,7 @@ func NewGin(proxies Proxies) *gin.Engine {
 		e.HandleMethodNotAllowed = true
 		e.RedirectTrailingSlash = false
 	})
-	_ = engine.SetTrustedProxies(procedure.Map(proxies, netip.Prefix.String)) // they are parsed already
+	_ = engine.SetTrustedProxies(slicex.Map(proxies, netip.Prefix.String)) // they are parsed already
 	engine.Use(withGin)
 	return engine
 }

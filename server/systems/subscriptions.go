@@ -13,13 +13,14 @@ import (
 	"gongzhi/internal/platform/webhook"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
 // readFeed returns the next page of case events that the caller may see.
 func (s *Service) readFeed(ctx context.Context, in *feedInput) (*rest.Reply[FeedPage], error) {
 	q := events.Query{Case: in.Case, Limit: in.Limit}
-	q.Types = procedure.Map(in.Types, func(t string) procedure.EventType { return procedure.EventType(t) })
+	q.Types = slicex.Map(in.Types, func(t string) procedure.EventType { return procedure.EventType(t) })
 	err := checkEventTypes(q.Types)
 	if err != nil {
 		return nil, err
@@ -46,7 +47,7 @@ func (s *Service) parseCursor(ctx context.Context, cursor string) (int64, error)
 func checkEventTypes(types []procedure.EventType) error {
 	for _, t := range types {
 		if !events.IsKnownType(t) {
-			known := procedure.Map(events.Kinds(), func(k events.EventKind) string { return string(k.Type) })
+			known := slicex.Map(events.Kinds(), func(k events.EventKind) string { return string(k.Type) })
 			return procedure.Invalidf("event.type", "%.40s 不是可以选择的事件。可以选：%s。", t, strings.Join(known, "、"))
 		}
 	}
@@ -206,7 +207,7 @@ func (s *Service) listPushes(ctx context.Context, in *pushesInput) (*rest.Reply[
 // hideInvisibleCases clears the bodies of pushes about cases that the session may not see: the responsible person may see less than the
 // account.
 func (s *Service) hideInvisibleCases(ctx context.Context, pushes []record.Push) error {
-	numbers := procedure.Map(pushes, func(p record.Push) string { return p.Case })
+	numbers := slicex.Map(pushes, func(p record.Push) string { return p.Case })
 	visible, err := s.Store.Visible(ctx, access.From(ctx).Scope, numbers)
 	for i, p := range pushes {
 		if p.Case != "" && !visible[p.Case] {

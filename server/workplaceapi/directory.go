@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/workplace"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -93,7 +94,7 @@ func (s *Service) convertDirectoryToTable(ctx context.Context, in *tableInput) (
 	if err != nil {
 		return nil, err
 	}
-	listed := procedure.Map(members, func(m workplace.Member) staff.Listed { return staff.Listed(m) })
+	listed := slicex.Map(members, func(m workplace.Member) staff.Listed { return staff.Listed(m) })
 	t, err := staff.FromDirectory(ctx, listed, known)
 	if err != nil {
 		return nil, fmt.Errorf("make a table of the directory: %w", err)

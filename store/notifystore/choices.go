@@ -13,7 +13,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -37,7 +37,7 @@ func (templateRow) TableName() string { return "notify_templates" }
 
 // readChoices returns the stored or default preferences of some users, without decrypting them.
 func readChoices(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
-	choices := procedure.Index(users, func(user string) (string, choiceDoc) { return user, choiceDoc{Choice: notify.DefaultChoice()} })
+	choices := slicex.Index(users, func(user string) (string, choiceDoc) { return user, choiceDoc{Choice: notify.DefaultChoice()} })
 	if len(users) == 0 {
 		return choices, nil
 	}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -37,7 +38,7 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	if err := s.fillDigestItems(ctx, &m, duties); err != nil {
 		return err
 	}
-	aboutTasks := procedure.Filter(m.Audience(), func(to notify.Message) bool { return to.Task != "" })
+	aboutTasks := slicex.Filter(m.Audience(), func(to notify.Message) bool { return to.Task != "" })
 	recused, err := readRecused(ctx, caseNumbers(aboutTasks))
 	if err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/notify"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // readEndedIDs returns the ids of the closed tasks and the resolved incidents among those that some messages are about.
@@ -48,7 +48,7 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 // It stores as dropped each delivery with nothing left, and each digest whose day or week is over.
 func (s *Store) removeEndedLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
 	mayListTasks := func(m notify.Message) bool { return len(m.Lines)+len(m.Rest) > 0 || m.Kind == notify.Escalated }
-	listing := procedure.FilterMap(claimed, func(d notify.Delivery) (notify.Message, bool) {
+	listing := slicex.FilterMap(claimed, func(d notify.Delivery) (notify.Message, bool) {
 		return d.Message, mayListTasks(d.Message)
 	})
 	if len(listing) == 0 {

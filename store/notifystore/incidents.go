@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/opsstore"
 )
@@ -34,13 +35,13 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	list := procedure.FlatMap(incidents, func(i notify.OpenIncident) []notify.Message { return i.Messages(now) })
+	list := slicex.FlatMap(incidents, func(i notify.OpenIncident) []notify.Message { return i.Messages(now) })
 	return s.core.QueueMessages(ctx, list)
 }
 
 // liveIncidents starts a query for the unresolved vacancies and technical failures, the only incidents that cause notifications.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
-	kinds := procedure.FilterMap(ops.Kinds(), func(k ops.Kind) (string, bool) {
+	kinds := slicex.FilterMap(ops.Kinds(), func(k ops.Kind) (string, bool) {
 		return string(k), k == ops.Unmanned || k == ops.Storage || k.NeedsEngine()
 	})
 	return db.Fresh(tx).Table("incidents").Where("kind IN ? AND live", kinds)

@@ -8,7 +8,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/peoplestore"
 	"gongzhi/store/visibility"
@@ -61,7 +61,7 @@ func readHiddenCases(tx *gorm.DB, messages []notify.Message, day string) (hidden
 
 // caseNumbers returns the case numbers of some messages, each once.
 func caseNumbers(messages []notify.Message) []string {
-	numbers := procedure.Map(messages, func(m notify.Message) string { return m.Case })
+	numbers := slicex.Map(messages, func(m notify.Message) string { return m.Case })
 	slices.Sort(numbers)
 	return slices.Compact(numbers)
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -183,7 +184,7 @@ func (s *Store) Fold(
 		if err != nil {
 			return err
 		}
-		byID := procedure.Index(rows, func(row incidentRow) (string, incidentRow) { return row.ID, row })
+		byID := slicex.Index(rows, func(row incidentRow) (string, incidentRow) { return row.ID, row })
 		if err := saveChanges(c, byID, f(known)); err != nil {
 			return err
 		}

@@ -15,7 +15,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -103,7 +103,7 @@ func (r *Reader) readLastSuccesses(ctx context.Context) (map[string]int64, error
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the runs of detectors: %w", err)
 	}
-	return procedure.Index(rows, func(row runRow) (string, int64) { return row.Kind, lastOK(row) }), nil
+	return slicex.Index(rows, func(row runRow) (string, int64) { return row.Kind, lastOK(row) }), nil
 }
 
 // Runs returns the last run of each detector, sorted by kind. It omits the detectors of a later release, which stop after a rollback.

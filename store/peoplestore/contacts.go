@@ -9,7 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -51,7 +51,7 @@ func (r *Reader) ContactsIn(tx *gorm.DB, users []string) (map[string]record.Cont
 	if err := tx.Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the contacts: %w", err)
 	}
-	return procedure.Index(rows, func(row contactRow) (string, record.Contact) { return row.UserID, r.decryptContact(row) }), nil
+	return slicex.Index(rows, func(row contactRow) (string, record.Contact) { return row.UserID, r.decryptContact(row) }), nil
 }
 
 // WorkplaceUser returns the login of the user, even a disabled one, whose WeCom or DingTalk id is account in any letter case, or "".

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -58,7 +59,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 
 // dedupeMergedUnits removes each merged unit whose successor is in the list already, itself or through another merged unit.
 func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
-	asked := procedure.Index(units, func(u store.UnitRow) (string, bool) { return u.Code, true })
+	asked := slicex.Index(units, func(u store.UnitRow) (string, bool) { return u.Code, true })
 	return slices.DeleteFunc(units, func(u store.UnitRow) bool {
 		if u.MergedInto == "" {
 			return false

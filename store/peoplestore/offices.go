@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 )
 
@@ -46,7 +47,7 @@ func carries(role string) string {
 	for _, level := range procedure.OwnLevels() {
 		name = "replace(" + name + ", '" + string(procedure.OfficeRole(level, "")) + "', '')"
 	}
-	unasked := procedure.FilterMap(procedure.GrantableRoles(), func(r procedure.Role) (string, bool) {
+	unasked := slicex.FilterMap(procedure.GrantableRoles(), func(r procedure.Role) (string, bool) {
 		return "'" + string(r) + "'", !record.CanBeAsked(r)
 	})
 	return "(posts.role = " + role + " OR " + role + " LIKE 'office.%' AND posts.role NOT IN (" + strings.Join(unasked, ", ") + ")" +

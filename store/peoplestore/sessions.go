@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -60,7 +60,7 @@ func (x Sessions) OfUser(ctx context.Context, user string) (map[string][]byte, e
 	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the sessions: %w", err)
 	}
-	return procedure.Index(rows, func(r sessionRow) (string, []byte) { return r.Token, r.Data }), nil
+	return slicex.Index(rows, func(r sessionRow) (string, []byte) { return r.Token, r.Data }), nil
 }
 
 // End expires the sessions whose token hashes (see OfUser) are in names, and erases their data. Sweep deletes their rows later.

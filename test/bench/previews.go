@@ -19,6 +19,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -212,7 +213,7 @@ func (v preview) file() ([]byte, error) {
 		rows = append(rows, row)
 	}
 	if v.format == "xlsx" {
-		cells := procedure.Map(rows, func(row []string) []any { return procedure.Map(row, func(text string) any { return text }) })
+		cells := slicex.Map(rows, func(row []string) []any { return slicex.Map(row, func(text string) any { return text }) })
 		return table.Workbook("名册", []table.Sheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
 	}
 	var file bytes.Buffer

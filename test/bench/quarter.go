@@ -14,7 +14,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // repeatingKinds are the messages about something that has been asked for already.
@@ -112,7 +112,7 @@ func (q *quarterRun) waitForTimers(ctx context.Context) error {
 	var before []int64
 	for {
 		cases, err := readPages[record.Case](ctx, q.users[quarterOperator], "/cases?sort=started")
-		now := procedure.Map(cases, func(c record.Case) int64 { return c.Seq })
+		now := slicex.Map(cases, func(c record.Case) int64 { return c.Seq })
 		if err != nil || slices.Equal(now, before) {
 			return err
 		}

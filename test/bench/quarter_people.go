@@ -19,6 +19,7 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -75,7 +76,7 @@ func (q *quarterRun) answerTasks(ctx context.Context) error {
 
 // answer gives the task's first answer, which takes the case forward. An application that will be abandoned is sent back instead.
 func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error {
-	holder, found := procedure.Find(demo.People(), func(p demo.Person) bool {
+	holder, found := slicex.Find(demo.People(), func(p demo.Person) bool {
 		holdsPost := slices.Contains(p.Posts, demo.Seat{Unit: t.Holder.Unit, Role: t.Holder.Role})
 		return p.Login == t.Holder.User || t.Holder.User == "" && holdsPost
 	})

@@ -2,12 +2,12 @@ package sim
 
 import (
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // DebtsOf returns the duties on a person's desk that withdrawn and terminated cases have left.
 func DebtsOf(a *Actor) []cases.DutyView {
-	return procedure.Filter(DutiesOf(a), func(d cases.DutyView) bool { return d.Debt })
+	return slicex.Filter(DutiesOf(a), func(d cases.DutyView) bool { return d.Debt })
 }
 
 // SettleDebt records that what a case owed at its end is paid.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/slicex"
 )
 
 // Once a deadline has passed unanswered, the pages and reports say so, whatever follows. The checks compare what the API has shown
@@ -112,7 +113,7 @@ func (a *effectsAudit) checkPeriodStaysLate(was cases.DeadlineView, at time.Time
 	if !hasPassed && was.Missed == nil || isWaitedOut || strings.Contains(was.Clock, "#") {
 		return
 	}
-	now := procedure.First(a.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == was.Clock })
+	now := slicex.First(a.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == was.Clock })
 	isMoved := hasPassed && (now.State == "paused" || now.Deadline.Deadline.Due.After(due))
 	if (isMoved || was.Missed != nil) && (now.Missed == nil || !a.Case.Case.WasLate) {
 		a.Failf("time.forgotten", "%s had passed, and it or its case does not say so", was.Title)
@@ -165,7 +166,7 @@ func (a *effectsAudit) checkPayDays() {
 		}
 	}
 	a.W.Auditor.Get("/contracts/" + a.Contract.ID).Into(&book)
-	reviews := procedure.Count(book.Lines, func(l line) bool { return l.What == "复核付款期限" })
+	reviews := slicex.Count(book.Lines, func(l line) bool { return l.What == "复核付款期限" })
 	if reviews != a.reviews || a.payDays == nil {
 		a.reviews, a.payDays = reviews, map[nextPayment]shownDay{}
 	}

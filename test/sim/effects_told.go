@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/notifyapi"
 )
 
@@ -106,7 +107,7 @@ func (a *effectsAudit) checkEndTold(e cases.EventView) {
 	if !slices.Contains(earlyEnds, a.Case.Case.State) {
 		return
 	}
-	posts := procedure.Map(a.approvals, func(given approval) procedure.Holder { return given.post })
+	posts := slicex.Map(a.approvals, func(given approval) procedure.Holder { return given.post })
 	for _, copied := range EventsOf[procedure.Copied](a.Case, procedure.CaseCopied) {
 		if copied.Actor.User == "" && copied.Value.To.Role != "" && copied.Value.To.Role != procedure.Supervision {
 			posts = append(posts, copied.Value.To)

@@ -23,6 +23,7 @@ import (
 	"gongzhi/internal/required"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/slicex"
 )
 
 var updatesMarks = flag.Bool("update", false, "write the files in "+marksFolder+" anew")
@@ -164,7 +165,7 @@ func (a *markAudit) beforeWrite(c *Client, path string, body any) {
 		checkPath = fmt.Sprint("/procedures/", p.Kind, "/check")
 	case task != nil:
 		for _, kase := range c.W.Cases {
-			if t, isHere := procedure.Find(kase.Tasks, func(t cases.TaskView) bool { return t.ID == task[1] }); isHere {
+			if t, isHere := slicex.Find(kase.Tasks, func(t cases.TaskView) bool { return t.ID == task[1] }); isHere {
 				form.name = string(kase.Case.Kind) + "/" + t.Stage
 				form.schema = kase.Filing.Schema
 				form.fields = typedFields(kase, t.Stage, request["answer"] == string(procedure.Agree))
@@ -192,7 +193,7 @@ func (a *markAudit) beforeWrite(c *Client, path string, body any) {
 // typedFields returns the fields that the console shows with an answer. A plain consent enters only those that its stage asks for.
 func typedFields(c *Case, name string, agrees bool) []string {
 	stage := c.Stage(name)
-	builtIn, _ := procedure.Find(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == c.Case.Kind })
+	builtIn, _ := slicex.Find(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == c.Case.Kind })
 	if declared, _ := builtIn.Stage(name); declared.Decides && agrees {
 		return stage.Asks
 	}

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // awaitedActs maps what a document may wait for to the stage after which that is untrue.
@@ -74,7 +75,7 @@ func DownloadPapers(by *Actor, papers ...cases.DocumentView) *Response {
 		query.Set("filter", "deadlines=true")
 	}
 	if papers[0].ID != "" {
-		query.Set("id", strings.Join(procedure.Map(papers, func(d cases.DocumentView) string { return d.ID }), ","))
+		query.Set("id", strings.Join(slicex.Map(papers, func(d cases.DocumentView) string { return d.ID }), ","))
 	}
 	return by.Get("/documents/" + papers[0].Kind + "/docx?" + query.Encode())
 }

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // openingDelays are how long after its arrival the form of a task is opened.
@@ -36,7 +37,7 @@ func TestNoFormProposesWhatItRefuses(t *testing.T) {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
 			watcher := &proposalWatcher{t: t, watched: map[*Case]bool{}, opened: map[string]bool{}}
-			models := procedure.Map(Models(), watcher.watchModel)
+			models := slicex.Map(Models(), watcher.watchModel)
 			played := watcher.watchModel(m)
 			played.Rounds = 1
 
@@ -125,7 +126,7 @@ func (c *Case) findRefusedProposals(t *Turn, delay time.Duration) []procedure.Fi
 		}
 	}
 
-	return procedure.Filter(check.Findings, func(f procedure.Finding) bool {
+	return slicex.Filter(check.Findings, func(f procedure.Finding) bool {
 		shown := singleValue(opened.Form[f.Field])
 		_, err := calendar.ParseDate(shown)
 		isStoredDay := err == nil && slices.Contains(slices.Concat(stage.Asks, stage.Writes), f.Field)

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // expectedReminder is a reminder that must come between two moments.
@@ -141,7 +142,7 @@ func (a *reminderAudit) followClock(e cases.EventView) {
 		}
 		k.extended = true
 	case a.c.Case.Kind == "admission" && e.Actor == procedure.SystemEngine: // it may count with the pauses of another clock
-		k.pauses = procedure.Map(p.Deadline.Pauses, func(pause calendar.Pause) DayInterval {
+		k.pauses = slicex.Map(p.Deadline.Pauses, func(pause calendar.Pause) DayInterval {
 			return DayInterval{calendar.DateOf(pause.From), calendar.DateOf(*cmp.Or(pause.To, &e.At))}
 		})
 	}

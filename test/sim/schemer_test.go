@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/filetest"
 )
 
@@ -90,7 +91,7 @@ func listVariants(route string, body apiSchema) (variants []string) {
 // An action counts as drawn when a move has sent it with a body that fits the API's schema.
 func TestSchemer_DrawsEveryAction(t *testing.T) {
 	missing := listAPIActions(t)
-	names := func() []string { return procedure.Map(missing, func(a apiAction) string { return a.name }) }
+	names := func() []string { return slicex.Map(missing, func(a apiAction) string { return a.name }) }
 	require.Subset(t, names(), []string{`actOnCase"action":"pause"`, `actOnTask"action":"take_back"`, `writeContract{"undo":`, "correctCase"})
 
 	Story(t, func(w *World) {

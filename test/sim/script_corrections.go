@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // PreviewCorrection returns what would follow if by corrected some values.
@@ -34,18 +35,18 @@ func ConfirmCorrection(c *Case) {
 
 // ConfirmingRoles returns the roles of the posts that a preview names as confirmers.
 func ConfirmingRoles(p cases.CorrectionPreview) []procedure.Role {
-	return procedure.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Role { return c.Holder.Role })
+	return slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Role { return c.Holder.Role })
 }
 
 // OpenStageNames returns the stage of each open task.
 func OpenStageNames(c *Case) []string {
-	return procedure.Map(c.OpenTasks(), func(t cases.TaskView) string { return t.Stage })
+	return slicex.Map(c.OpenTasks(), func(t cases.TaskView) string { return t.Stage })
 }
 
 // NoticeTexts returns the texts of a case's notices with a code, oldest first.
 func NoticeTexts(c *Case, what string) []string {
 	notices := slices.DeleteFunc(slices.Clone(c.Notices), func(n cases.NoticeView) bool { return n.What != what })
-	return procedure.Map(notices, func(n cases.NoticeView) string { return n.Text })
+	return slicex.Map(notices, func(n cases.NoticeView) string { return n.Text })
 }
 
 // CorrectAndConfirm has the applicant correct some values, and everybody who is asked agree.

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/notifyapi"
 )
 
@@ -77,7 +78,7 @@ func PayersFindings(c *Case, stage string) string {
 	var lines []string
 	for _, t := range page.Tasks {
 		if t.ID == task.ID {
-			lines = procedure.Map(t.Brief.Findings, func(f procedure.Finding) string { return f.Code + " " + f.Message })
+			lines = slicex.Map(t.Brief.Findings, func(f procedure.Finding) string { return f.Code + " " + f.Message })
 		}
 	}
 	return strings.Join(lines, "\n")

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/slicex"
 )
 
 // madeCorrection is the correction of a slip, once it has taken effect.
@@ -222,7 +223,7 @@ func (s *slipRun) confirm(proposer *Client) (asked []procedure.Holder) {
 // checkConfirmers holds that those of the preview were asked, somebody if a second person is due, and nobody for a clerical field.
 func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	p := s.made.preview
-	named := procedure.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
+	named := slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
 	isUnnamed := func(h procedure.Holder) bool { return !slices.ContainsFunc(named, h.IsSame) }
 	hasAnswered := func(step *tapedStep) bool { return step.answers && step.task.Case == s.number }
 	isDue := s.made.closed || p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered) || len(p.Notices) > 0

@@ -15,6 +15,7 @@ import (
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // ending is what a run has left behind, as people read it.
@@ -86,8 +87,8 @@ func (w *World) readDocuments(c caseState, replaced []string) map[string][]strin
 		documents[kind] = readSentences(DownloadPapers(w.Auditor, byKind[kind]...).Must().Body)
 	}
 	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices checks their order.
-	documents["notice"] = splitSentences(strings.Join(procedure.Map(documents["notice"], splitCells), "\n"))
-	documents["approval"] = procedure.Map(documents["approval"], newAnswerCoder(c.ended).Replace)
+	documents["notice"] = splitSentences(strings.Join(slicex.Map(documents["notice"], splitCells), "\n"))
+	documents["approval"] = slicex.Map(documents["approval"], newAnswerCoder(c.ended).Replace)
 	// A display's period has the title of its notice as published. Apart from the other cells, the correction notice quotes it.
 	if lines := documents["approval"]; slices.Contains(lines, headOfPeriods) {
 		i := slices.Index(lines, headOfPeriods) + 1

@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // SlipReport sums up the slips of many seeds, and chooses the next ones. It is safe for concurrent use.
@@ -56,7 +57,7 @@ func NewSlipReport(models []Model) *SlipReport {
 	r := &SlipReport{fields: map[fieldKey]*fieldCount{}}
 	for _, m := range models {
 		if m.Weight > 0 {
-			r.models = append(r.models, &modelShare{Model: m, kinds: procedure.Map(m.Kinds, func(k procedure.Kind) string { return string(k) })})
+			r.models = append(r.models, &modelShare{Model: m, kinds: slicex.Map(m.Kinds, func(k procedure.Kind) string { return string(k) })})
 		}
 	}
 	for _, p := range listProcedures() {
@@ -256,7 +257,7 @@ func (r *SlipReport) Count(v Verdict) (n int) {
 
 // Failures returns a reproduction of each kind of failure, and of each clean run that has broken an invariant itself.
 func (r *SlipReport) Failures() []string {
-	all := procedure.Map(r.failures, (*slipGroup).String)
+	all := slicex.Map(r.failures, (*slipGroup).String)
 	slices.Sort(all)
 	for _, v := range r.unclean {
 		all = append(all, fmt.Sprintf("the clean run breaks %s: %s\n  repeat with: make slips MODEL=%s SEED=%d", v.Rule, shorten(v.Message, maxStepLen),

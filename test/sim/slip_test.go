@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // fixedSlips are a seed of a model, and how many of its slips are played.
@@ -196,7 +197,7 @@ func TestRandomCorrectionsNoticeFaults(t *testing.T) {
 		t.Run(rule, func(t *testing.T) {
 			t.Parallel()
 			r, _ := RunScript(t, ScriptSeed, modelNamed("admission"), func(w *World) { correctAnAdmission(w, fault) })
-			require.Contains(t, procedure.Map(r.Violations, func(v Violation) string { return v.Rule }), rule)
+			require.Contains(t, slicex.Map(r.Violations, func(v Violation) string { return v.Rule }), rule)
 		})
 	}
 }

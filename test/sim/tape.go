@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 )
 
@@ -207,7 +208,7 @@ func (t *tape) stop(w *World) {
 	t.steps = append(t.steps, end)
 	t.notices = map[string][]record.Notice{}
 	for _, c := range w.Cases {
-		t.notices[c.Number] = procedure.Map(c.Notices, func(n cases.NoticeView) record.Notice { return n.Notice })
+		t.notices[c.Number] = slicex.Map(c.Notices, func(n cases.NoticeView) record.Notice { return n.Notice })
 	}
 	w.Tape = nil
 }

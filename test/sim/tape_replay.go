@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // replay takes the steps of a tape again, in a world that starts from one of its snapshots.
@@ -140,7 +141,7 @@ func summarise(content apiclient.Content) string {
 }
 
 func describeTasks(tasks []record.Task) string {
-	return fmt.Sprint(procedure.Map(tasks, func(t record.Task) string { return t.Stage + "@" + t.Holder.Unit }))
+	return fmt.Sprint(slicex.Map(tasks, func(t record.Task) string { return t.Stage + "@" + t.Holder.Unit }))
 }
 
 // clientOf returns the client that stands for that of a step. It begins with the session which that had then.
@@ -300,7 +301,7 @@ func (r *replay) awaitTimer(s *tapedStep) bool {
 
 // seatStaff gives the world the people who held posts at this position, each with a new session.
 func (r *replay) seatStaff() {
-	r.Actors = procedure.Map(r.tape.writeFrom(r.position).actors, r.copyActor)
+	r.Actors = slicex.Map(r.tape.writeFrom(r.position).actors, r.copyActor)
 	r.Admin, r.Operator, r.Auditor = r.copyActor(r.Admin), r.copyActor(r.Operator), r.copyActor(r.Auditor)
 }
 

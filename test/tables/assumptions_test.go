@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestOrdinaryValuesStopNothing(t *testing.T) {
@@ -108,7 +108,7 @@ func TestThePreviewSaysOnlyWhatMatters(t *testing.T) {
 	t.Parallel()
 	f := gridOf("楼栋,房号,建筑面积,业主,性别,交房日期;1,101,80,陈一,男,2020.1.2;1,102,80,林二,女,2027.1.2").csv(t)
 	got := importers["owners"].answered(t, f)
-	results := procedure.Map(got.Grid.Sheets[0].Rows, func(r table.GridRow) string { return strings.Join(r.Result, " ") })
+	results := slicex.Map(got.Grid.Sheets[0].Rows, func(r table.GridRow) string { return strings.Join(r.Result, " ") })
 	require.Equal(t, []string{"", "还没有交付，由建设单位投票"}, results)
 	require.Len(t, got.Assumed, 1)
 	require.Equal(t, "用途", got.Assumed[0].Column)

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // TestTablesOfOffices reads ordinary tables (o) with few marks, and hard ones (h) to their right totals. The first keep
@@ -136,7 +137,7 @@ func TestASheetThatIsNotUnderstoodRemovesNothing(t *testing.T) {
 	got, err := lists.Read(t.Context(), f.name, f.content, current, nil)
 	require.NoError(t, err)
 	require.Empty(t, got.Questions)
-	require.Equal(t, []string{"调解纠纷", "居务公开", "招商引资"}, procedure.Map(got.OwnItems(), func(i procedure.ListItem) string { return i.Title }))
+	require.Equal(t, []string{"调解纠纷", "居务公开", "招商引资"}, slicex.Map(got.OwnItems(), func(i procedure.ListItem) string { return i.Title }))
 }
 
 func TestAChoiceToStopLeavesTheQuestionOpen(t *testing.T) {

@@ -21,6 +21,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // positionsFile has what the release 678f80b asks about each sample table, and what it imports. An entry never changes.
@@ -197,7 +198,7 @@ func (s sample) describePositions() (lines []string) {
 	}
 
 	for n, got := range readings[:len(readings)-1] {
-		ids := procedure.Map(got.Questions, func(q table.Question) string { return q.ID[:6] })
+		ids := slicex.Map(got.Questions, func(q table.Question) string { return q.ID[:6] })
 		lines = append(lines, fmt.Sprintf("reading %d asks %s", n+1, strings.Join(ids, " ")))
 	}
 
@@ -213,7 +214,7 @@ func (s sample) describePositions() (lines []string) {
 }
 
 func (s sample) describeQuestion(position string, q table.Question, answers map[string]string) []string {
-	values := procedure.Map(q.Choices, func(c table.Choice) string { return c.Value })
+	values := slicex.Map(q.Choices, func(c table.Choice) string { return c.Value })
 	lines := []string{fmt.Sprintf("%s %s %s: %s", position, q.ID, q.Column, strings.Join(values, " | "))}
 
 	const triedChoices = 3

@@ -13,19 +13,20 @@ import (
 	"gongzhi/internal/domain/lists"
 	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
 // askedOnPage returns what a page asks before it offers the import.
 func (r result) askedOnPage() []table.Question {
-	return procedure.Filter(slices.Concat(r.Questions, r.Assumed), func(q table.Question) bool {
+	return slicex.Filter(slices.Concat(r.Questions, r.Assumed), func(q table.Question) bool {
 		return q.Answer == "" || q.Display == "question"
 	})
 }
 
 // summariesOnPage returns the columns whose summaries a page shows.
 func (r result) summariesOnPage() []string {
-	return procedure.FilterMap(r.Assumed, func(q table.Question) (string, bool) {
+	return slicex.FilterMap(r.Assumed, func(q table.Question) (string, bool) {
 		return q.Column, offers(q, "mark") && q.Display != "none"
 	})
 }

@@ -54,7 +54,8 @@ func run(pass *analysis.Pass) (any, error) {
 func kindOf(imported string) string {
 	target, ours := module.Cut(imported)
 	kind, below := strings.CutPrefix(target, "procedure/")
-	if !ours || !below || kind == "catalog" || kind == "flow" || kind == "blocks" || kind == "graph" { // these formats are part of the kit
+	isShared := slices.Contains([]string{"catalog", "flow", "blocks", "graph", "slicex"}, kind)
+	if !ours || !below || isShared {
 		return ""
 	}
 	kind, _, _ = strings.Cut(kind, "/")

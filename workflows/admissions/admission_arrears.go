@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -71,7 +72,7 @@ func (c admissionCase) removedPayees() []string {
 	if c.matter.Fen == 0 || !c.matter.Urgent {
 		return nil
 	}
-	return procedure.Filter(c.run.removed, c.isRemoved)
+	return slicex.Filter(c.run.removed, c.isRemoved)
 }
 
 // payees returns the communities that are asked to confirm their money.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/activities"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // amendments is the state of a case's amendments. It adds no command or event to the history until one is opened.
@@ -55,7 +56,7 @@ func (f *caseState) trackPosition(kind procedure.EventType, payload any) {
 
 // openNames returns the names of the open stages, amendments and waits.
 func (f *caseState) openNames() []string {
-	names := procedure.Map(f.liveTasks(), func(t *task) string { return t.round.stage.Name })
+	names := slicex.Map(f.liveTasks(), func(t *task) string { return t.round.stage.Name })
 	for _, s := range f.def.Amendments() {
 		if f.opening[s.Name] {
 			names = append(names, s.Name)

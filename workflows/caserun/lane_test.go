@@ -9,6 +9,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 	wt "gongzhi/workflows/workflowtest"
@@ -152,7 +153,7 @@ func TestSideBySide_EachSeriesHasItsOwnClockNameExceptInEarlierCases(t *testing.
 		c.ExecuteWorkflow(trial, wt.SampleFiling())
 
 		require.NoError(t, c.GetWorkflowError())
-		names := procedure.Map(wt.All[procedure.Clocked](c, procedure.ClockStarted), func(k procedure.Clocked) string { return k.Clock })
+		names := slicex.Map(wt.All[procedure.Clocked](c, procedure.ClockStarted), func(k procedure.Clocked) string { return k.Clock })
 		require.Len(t, names, 2)
 		require.Len(t, slices.Compact(names), want, "version %d", version)
 	}

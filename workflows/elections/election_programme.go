@@ -9,6 +9,7 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/programme"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -39,7 +40,7 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 // summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
 // been repeated.
 func summarizeElections(c caserun.Case, matter programme.Facts, opened []*procedure.Child) string {
-	numbers := procedure.Map(opened, func(child *procedure.Child) string { return child.Case })
+	numbers := slicex.Map(opened, func(child *procedure.Child) string { return child.Case })
 	var annulled []count.Annulled
 	if c.UsesNewPath(gate.SummaryAppliesAnnulments) {
 		c.Write("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)

@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/recall"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -44,7 +45,7 @@ func goneScripts() (all []wt.Script) {
 
 // mergedDuringAmendment ends an election while the move of its day waits for the hearing of a renewed roll.
 func mergedDuringAmendment() wt.Script {
-	plain := procedure.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
+	plain := slicex.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
 	s := dayMovedBack(plain, "election")
 	facts := wt.SetFacts(listedFacts(plain), map[string]any{"day": "2026-12-27"})
 	s.Scenes = append(s.Scenes[:len(s.Scenes)-3],

@@ -6,6 +6,7 @@ import (
 	"gongzhi/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event log shows that
@@ -60,7 +61,7 @@ func (p *simulation) countAndWitnessTasks(events []procedure.Event) (tasks []pro
 }
 
 func countAnswers(events []procedure.Event) int {
-	return procedure.Count(events, func(e procedure.Event) bool { return e.Type == procedure.TaskAnswered })
+	return slicex.Count(events, func(e procedure.Event) bool { return e.Type == procedure.TaskAnswered })
 }
 
 // isRollUnchallenged returns what the event log shows of the next look at an election's roll. The workflow looks before and after the

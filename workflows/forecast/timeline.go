@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // timeline folds events into the open tasks and the duration of each step.
@@ -121,7 +122,7 @@ func (d *timeline) updateTask(t *task, e procedure.Event) {
 }
 
 func (d *timeline) openTasks() []*task {
-	return procedure.FilterMap(d.spans, func(s *span) (*task, bool) { return s.of, s.of != nil && s.to.IsZero() })
+	return slicex.FilterMap(d.spans, func(s *span) (*task, bool) { return s.of, s.of != nil && s.to.IsZero() })
 }
 
 // isWaiting reports whether a wait with the name what is open.
@@ -131,7 +132,7 @@ func (d *timeline) isWaiting(what string) bool {
 
 // openDueDays returns the due day of each open task, by task.key.
 func (d *timeline) openDueDays() map[string]string {
-	return procedure.Index(d.openTasks(), func(t *task) (string, string) { return t.key(), t.Day })
+	return slicex.Index(d.openTasks(), func(t *task) (string, string) { return t.key(), t.Day })
 }
 
 // matchTaskID returns this timeline's id for the task that has id in other, or "" if there is no such task.

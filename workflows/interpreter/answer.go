@@ -4,6 +4,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 )
 
@@ -30,7 +31,7 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 		c.recomputeClocks(before, before.With(c.matter.Values...))
 		c.NotifyFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
 	case a.Joins && r.JoinedCase() != "":
-		c.AwaitLead(r.JoinedCase(), procedure.Map(c.flow.Clocks, func(k flow.Clock) string { return k.Name }))
+		c.AwaitLead(r.JoinedCase(), slicex.Map(c.flow.Clocks, func(k flow.Clock) string { return k.Name }))
 	}
 }
 

@@ -3,8 +3,8 @@ package interpreter
 import (
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 )
 
@@ -77,5 +77,5 @@ func (c flowCase) popFrame(f *frame) {
 
 // frameOf returns the active frame that has the track's ID, or nil.
 func (c flowCase) frameOf(t *flow.Track) *frame {
-	return procedure.First(c.frames.active, func(f *frame) bool { return f.ID == t.ID })
+	return slicex.First(c.frames.active, func(f *frame) bool { return f.ID == t.ID })
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -20,7 +21,7 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 	case len(line.Side) > 0:
 		return c.runInParallel(line.Lists(), make([]flow.Values, len(line.Side)), known)
 	case line.Each != nil:
-		own := procedure.Map(values.Get(line.Each.Of).Holders, func(h procedure.Holder) flow.Values { return flow.Values{flow.UnitValue(h)} })
+		own := slicex.Map(values.Get(line.Each.Of).Holders, func(h procedure.Holder) flow.Values { return flow.Values{flow.UnitValue(h)} })
 		return c.runInParallel(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
 	case line.Every != nil:
 		*c.grants = nil

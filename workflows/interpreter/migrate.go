@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // position returns where the case stands, with its open stages and running clocks. It handles flow.PositionQuery and changes nothing.
@@ -26,7 +27,7 @@ func (c flowCase) withRounds(t *flow.Track) *flow.Track {
 	out.Done, out.Looped = nil, nil
 	for _, d := range t.Done {
 		done := flow.Done{Line: d.Line}
-		done.Inner = procedure.Map(d.Inner, c.withRounds)
+		done.Inner = slicex.Map(d.Inner, c.withRounds)
 		out.Done = append(out.Done, done)
 	}
 	if f := c.frameOf(t); f != nil && f.round != nil {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
@@ -213,7 +214,7 @@ func (c purchaseCase) copyLateScoring() {
 
 // reviews returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviews() []caserun.ChainLink {
-	return procedure.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink { return caserun.One(s) })
+	return slicex.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink { return caserun.One(s) })
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -118,7 +119,7 @@ func (c purchaseCase) isInterrupted() bool {
 
 // holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later steps, a 投诉 all.
 func (c purchaseCase) holdingRemedy() *procedure.Child {
-	return procedure.First(c.Links().Children(), func(child *procedure.Child) bool {
+	return slicex.First(c.Links().Children(), func(child *procedure.Child) bool {
 		return child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint)
 	})
 }

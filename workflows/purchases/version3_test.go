@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -21,7 +22,7 @@ func version3Scripts(set wt.ScriptSet) []wt.Script {
 		// The round fails, and the buyer withdraws before the deposits are returned.
 		withdrawnAt(set.Get("purchase-v2-void"), "purchase-v3-void", "2026-10-27 09:00").WithFacts("2026-10-26", map[string]any{"colluded": true}),
 	}
-	return procedure.Map(all, func(s wt.Script) wt.Script { return s.WithFacts("", map[string]any{procedure.VersionField: 3}) })
+	return slicex.Map(all, func(s wt.Script) wt.Script { return s.WithFacts("", map[string]any{procedure.VersionField: 3}) })
 }
 
 func withdrawnAt(s wt.Script, name, moment string) wt.Script {
@@ -50,7 +51,7 @@ func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {
 		return e.Type == procedure.CaseCopied && strings.Contains(wt.Payload[procedure.Copied](e).Why, "退还，最迟是2026年11月2日")
 	}
 	events := family.Perform(t, wt.NewScriptSet(family.AllScripts()).Get("purchase-v3-void")).Events
-	require.Positive(t, procedure.Count(events, namesDay))
+	require.Positive(t, slicex.Count(events, namesDay))
 }
 
 func TestPurchase_FinanceIsToldOfCollusion(t *testing.T) {
@@ -61,6 +62,6 @@ func TestPurchase_FinanceIsToldOfCollusion(t *testing.T) {
 		isReport := func(e procedure.Event) bool {
 			return e.Type == procedure.CaseCopied && wt.Payload[procedure.Copied](e).Why == "报告财政部门："+want
 		}
-		require.Equal(t, 1, procedure.Count(family.Perform(t, set.Get(name)).Events, isReport), name)
+		require.Equal(t, 1, slicex.Count(family.Perform(t, set.Get(name)).Events, isReport), name)
 	}
 }

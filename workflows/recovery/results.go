@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 )
 
@@ -101,7 +102,7 @@ func recordedListNumber(c record.PastCall) []any {
 func recordedListItems(c record.PastCall) []any {
 	var items []procedure.ListItem
 	if p := nextPublishedList(c); p != nil {
-		items = procedure.Map(p.Changes, func(change procedure.ListChange) procedure.ListItem { return change.Item })
+		items = slicex.Map(p.Changes, func(change procedure.ListChange) procedure.ListItem { return change.Item })
 	}
 	return []any{items, nil}
 }

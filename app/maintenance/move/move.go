@@ -25,7 +25,7 @@ import (
 	"gongzhi/features/polls"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/stores"
 )
@@ -214,7 +214,7 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 }
 
 func countRows(sums []store.TableSum) int64 {
-	return procedure.Sum(sums, func(t store.TableSum) int64 { return t.Rows })
+	return slicex.Sum(sums, func(t store.TableSum) int64 { return t.Rows })
 }
 
 // loadSource copies the folder's database to a file, upgrades and encrypts the copy as a start would, and verifies it. It refuses

@@ -16,6 +16,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/admin"
 	"gongzhi/server/auth"
 	"gongzhi/server/rest"
@@ -81,7 +82,7 @@ func userAccountCommand(url string) *cobra.Command {
 }
 
 func formatRoleList() string {
-	all := procedure.Map(procedure.Roles(), func(r procedure.Role) string { return fmt.Sprintf("%s（%s）", r, r.Title()) })
+	all := slicex.Map(procedure.Roles(), func(r procedure.Role) string { return fmt.Sprintf("%s（%s）", r, r.Title()) })
 	return strings.Join(all, "、")
 }
 

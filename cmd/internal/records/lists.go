@@ -17,6 +17,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/stores"
 )
 
@@ -137,7 +138,7 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 	if err != nil {
 		return record.ListVersion{}, err
 	}
-	known := procedure.FilterMap(units, func(u record.Unit) (string, bool) {
+	known := slicex.FilterMap(units, func(u record.Unit) (string, bool) {
 		return u.Code, u.IsDistrict() && (district == "" || u.Code == district)
 	})
 	switch {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store"
 	"gongzhi/store/stores"
 )
@@ -51,11 +51,11 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 	}
 	if len(numbers) == 0 {
 		all, err := s.NumberingsAfterRestore(ctx, prefixes)
-		return strings.Join(procedure.Map(all, describe), "\n"), err
+		return strings.Join(slicex.Map(all, describe), "\n"), err
 	}
 	stated, err := s.StateLastNumbers(ctx, prefixes, numbers)
 	if err != nil {
 		return "", fmt.Errorf("编号都没有改动：%w", err)
 	}
-	return strings.Join(procedure.Map(stated, describe), "\n") + "\n改动已写进管理记录。没有声明的各类照旧跳号", nil
+	return strings.Join(slicex.Map(stated, describe), "\n") + "\n改动已写进管理记录。没有声明的各类照旧跳号", nil
 }

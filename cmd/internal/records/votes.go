@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/verify"
 )
 
@@ -213,7 +213,7 @@ func printVote(out io.Writer, r verify.Report, asJSON bool) error {
 		printChecks(out, r.Checks)
 		printCount(out, r)
 	}
-	failed := procedure.Count(r.Checks, func(c verify.Check) bool { return c.State == verify.Failed })
+	failed := slicex.Count(r.Checks, func(c verify.Check) bool { return c.State == verify.Failed })
 	if failed > 0 {
 		return fmt.Errorf("核验未通过：%d 项不符", failed)
 	}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -89,7 +90,7 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 	})
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
-	page := procedure.Map(lines[from:to], func(l line) record.Case { return l.of })
+	page := slicex.Map(lines[from:to], func(l line) record.Case { return l.of })
 	rows, err := s.Cases.Rows(ctx, page)
 	if err != nil {
 		return nil, err
@@ -118,11 +119,11 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 }
 
 func (r ElectionRow) countFailedSegments() int {
-	return procedure.Count(r.Parts, func(p ElectionPart) bool { return p.State == dayFailed })
+	return slicex.Count(r.Parts, func(p ElectionPart) bool { return p.State == dayFailed })
 }
 
 func caseNumbers(cases []record.Case) []string {
-	return procedure.Map(cases, func(c record.Case) string { return c.Number })
+	return slicex.Map(cases, func(c record.Case) string { return c.Number })
 }
 
 func (s *Service) loadSchedule(ctx context.Context, c record.Case) (plannedElection, error) {
@@ -181,7 +182,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	p.findings, p.row.Line = p.plan.Findings, days.Line
 	p.announced.markMilestones(p.row.Line, today)
 	p.row.Parts = summarizeSegments(kind, p.row.Line)
-	p.row.Late = procedure.Count(p.row.Line, func(m cases.DayMark) bool { return m.State == "late" })
+	p.row.Late = slicex.Count(p.row.Line, func(m cases.DayMark) bool { return m.State == "late" })
 	if vote, _ := p.plan.Step(electing.VoteMilestone); !vote.Day.IsZero() { // a by-election that has opened by itself has no day yet
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // completeBrief adds to the task of a stage the page on which its work is done, the objections to the roll, and for the witness the count.
@@ -35,7 +36,7 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 			return err
 		}
 		counted := slices.DeleteFunc(slices.Clone(ballots), func(b count.Ballot) bool { return b.Result == nil })
-		tallies := procedure.Map(counted, func(b count.Ballot) electing.Tally { return electing.Tally(*b.Result) })
+		tallies := slicex.Map(counted, func(b count.Ballot) electing.Tally { return electing.Tally(*b.Result) })
 		*b = electing.BriefOfTallies(tallies, ballots[len(ballots)-1].Election.Mode)
 		b.Headline = "待您确认：" + b.Headline
 		b.AddLink("各投票站的计票单", "%s", electionLink(kase.Number))
@@ -67,7 +68,7 @@ func (s *Service) listSecondEntries(ctx context.Context, kase record.Case, ballo
 		return nil, err
 	}
 	sheets, err := s.Counting.CountSheets(ctx, kase.Number, ballot)
-	stations := procedure.FilterMap(sheets, func(sheet count.Sheet) (string, bool) {
+	stations := slicex.FilterMap(sheets, func(sheet count.Sheet) (string, bool) {
 		return sheet.Station, sheet.First != nil && sheet.Second == nil && sheet.First.By != by.User
 	})
 	return stations, err

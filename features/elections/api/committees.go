@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
@@ -145,7 +146,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 	}
 	for _, c := range now {
 		v := CommitteeView{Number: c.of.Number, Title: c.of.Title, Day: c.day, CommitteeFigures: CommitteeFigures{Committees: 1}}
-		lines, err := s.Electorates.Namesakes(ctx, c.of.Number, procedure.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
+		lines, err := s.Electorates.Namesakes(ctx, c.of.Number, slicex.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
 		if err != nil {
 			return all, err
 		}

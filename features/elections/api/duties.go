@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 func (s *Service) dutySources() []awaited.DutySource {
@@ -66,7 +67,7 @@ func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases,
 	}
 	newest := slices.MaxFunc(cases, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) })
 	d.Key = "post/" + newest.Number + "/" + d.Day.String() // with the day, so that they are told when a task begins to wait
-	d.Matter = units[community].Name + "的" + strings.Join(procedure.Map(due, func(p DuePost) string { return p.Role.Title() }), "、")
+	d.Matter = units[community].Name + "的" + strings.Join(slicex.Map(due, func(p DuePost) string { return p.Role.Title() }), "、")
 	return []awaited.Duty{d}, nil
 }
 

@@ -19,6 +19,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
@@ -270,7 +271,7 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
 		shown := boardNotice{Notice: n, Anchor: anchorOf(n.ID), Day: calendar.DateOf(n.From).Long()}
-		shown.Corrections = procedure.Map(n.CorrectedBy, anchorOf)
+		shown.Corrections = slicex.Map(n.CorrectedBy, anchorOf)
 		shown.Subject = cmp.Or(n.Subject, n.Title)
 		if last, err := calendar.ParseDate(n.Objections); err == nil && n.MayObject(today.String()) {
 			shown.Object = last.Long()

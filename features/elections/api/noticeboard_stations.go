@@ -6,9 +6,9 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // hoursHead heads the row of the polling hours.
@@ -37,7 +37,7 @@ func nextStationDay(b count.Ballot, today calendar.Date) (next calendar.Date) {
 // applyStationDecisions returns the published polling hours and places as they hold on day under the decisions about stations.
 func applyStationDecisions(published []blocks.Row, b count.Ballot, day calendar.Date) []blocks.Row {
 	rows := slices.Clone(published)
-	usual := procedure.First(rows, func(r blocks.Row) bool { return r.Head == hoursHead }).Text
+	usual := slicex.First(rows, func(r blocks.Row) bool { return r.Head == hoursHead }).Text
 	var hours []string
 	for _, s := range b.Stations {
 		if stationDay(b, s.Name) == day {

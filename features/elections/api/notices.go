@@ -8,8 +8,8 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -58,7 +58,7 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 	}
 	units := slices.DeleteFunc(slices.Collect(maps.Values(tree)), func(u record.Unit) bool { return u.District != tree[kase.Unit].District })
 	rename := record.Renamer(units, kase.StartedAt, nil)
-	left := procedure.Index(desk.Stages, func(stage record.Stage) (string, bool) { return stage.Stage, stage.Left != nil })
+	left := slicex.Index(desk.Stages, func(stage record.Stage) (string, bool) { return stage.Stage, stage.Left != nil })
 	for _, issue := range issues {
 		n := SeriesNotice{Issue: issue, Over: left[issue.Stage] || !kase.State.Open()}
 		if kase.State.Open() { // a future notice is signed with the unit's current name

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -172,7 +173,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 		post.Eligible = office.Eligible
 		steps = append(steps, describeEligible(office))
 	}
-	leaving := strings.Join(procedure.Map(post.Leaving, func(u LeavingUser) string { return u.Name }), "、")
+	leaving := strings.Join(slicex.Map(post.Leaving, func(u LeavingUser) string { return u.Name }), "、")
 	switch {
 	case leaving == "":
 	case office.Role == procedure.ElectionCommittee:

@@ -8,13 +8,13 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // loadCachedOffices is loadOffices. Its result is reused until the day ends, or one of the cases or disputes has a new event.
 func (s *Service) loadCachedOffices(ctx context.Context, community string, own, disputes []record.Case) ([]electing.Office, error) {
-	versions := procedure.Index(slices.Concat(own, disputes), func(c record.Case) (string, cases.Version) {
+	versions := slicex.Index(slices.Concat(own, disputes), func(c record.Case) (string, cases.Version) {
 		return c.Number, cases.VersionOf(c)
 	})
 	version := fmt.Sprint(s.Clock.Today(), versions) // a map is printed in the order of its keys
@@ -29,7 +29,7 @@ type recentDispute struct {
 
 func (s *Service) listRecentDisputes(ctx context.Context) ([]recentDispute, error) {
 	cases, err := s.Cases.Lists.RecentCases(ctx, electing.RulingKinds(), nil, s.postsWatchedSince())
-	return procedure.Map(cases, func(c record.Case) recentDispute {
+	return slicex.Map(cases, func(c record.Case) recentDispute {
 		form, _ := s.Reader.CaseForm(ctx, c.Number) // without its form it counts for every community
 		return recentDispute{c, form}
 	}), err
@@ -37,7 +37,7 @@ func (s *Service) listRecentDisputes(ctx context.Context) ([]recentDispute, erro
 
 // selectDisputes returns the disputes that may concern a community, so that the others leave its cached offices alone.
 func selectDisputes(all []recentDispute, community string) []record.Case {
-	return procedure.FilterMap(all, func(d recentDispute) (record.Case, bool) {
+	return slicex.FilterMap(all, func(d recentDispute) (record.Case, bool) {
 		return d.kase, d.form == nil || bytes.Contains(d.form, []byte(`"`+community+`"`))
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // withAnnouncedChair returns offices with the director's post as an election has filled it, if the new committee's work
@@ -42,7 +43,7 @@ func (s *Service) describeDueDirector(ctx context.Context, kase record.Case) (st
 		return "", err
 	}
 	due, err := s.findDuePosts(ctx, electing.CommunityOf(form), kase)
-	director := procedure.First(due, func(p DuePost) bool { return p.Role == procedure.CommunityDirector })
+	director := slicex.First(due, func(p DuePost) bool { return p.Role == procedure.CommunityDirector })
 	return director.Text, err
 }
 

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -317,7 +318,7 @@ func (s *Service) storeCorrection(ctx context.Context, f rollAccess, in Correcti
 
 // warnOfStruckNominees returns a warning for each nominee whose roll number is in strike.
 func (s *Service) warnOfStruckNominees(ctx context.Context, f rollAccess, strike []string) (warnings []string, err error) {
-	names := procedure.Map(f.rules.Nominees, func(p electing.RollLine) string { return p.Name })
+	names := slicex.Map(f.rules.Nominees, func(p electing.RollLine) string { return p.Name })
 	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
 	roll := electing.IndexRoll(lines)
 	for _, p := range f.rules.Nominees {

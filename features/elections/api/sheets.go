@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -289,6 +290,6 @@ func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, 
 		return e, nil
 	}
 	lines, err := s.Electorates.Namesakes(ctx, kase.Number, writeIns)
-	e.Women = record.AppendOnce(e.Women, procedure.Filter(writeIns, electing.IndexRoll(lines).IsWoman)...)
+	e.Women = record.AppendOnce(e.Women, slicex.Filter(writeIns, electing.IndexRoll(lines).IsWoman)...)
 	return e, err
 }

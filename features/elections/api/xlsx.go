@@ -11,8 +11,8 @@ import (
 	"gongzhi/features/elections/electorate"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -196,7 +196,7 @@ func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets [
 	q := quorumView(b, sheets)
 	total := append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came),
 		b.Kind.Title(), q.Took, q.Share, blankIfZero(q.Need), blankIfZero(q.Missing), outcome.Label)
-	void := procedure.Sum(b.VoidStations(), func(station string) int { return papers.Stations[station] })
+	void := slicex.Sum(b.VoidStations(), func(station string) int { return papers.Stations[station] })
 	if void > 0 {
 		total = append(total, fmt.Sprintf("领票登记含票箱作废的投票站的 %d 人", void))
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -103,13 +104,13 @@ func (s Sheet) Count() rules.CountSheet {
 	first.SignedIn = max(first.SignedIn, second.SignedIn)
 	for i := range first.Offices {
 		office := &first.Offices[i]
-		other := procedure.First(second.Offices, func(o rules.OfficeCount) bool { return o.Office == office.Office })
+		other := slicex.First(second.Offices, func(o rules.OfficeCount) bool { return o.Office == office.Office })
 		office.Void = max(office.Void, other.Void)
 		office.Blank = max(office.Blank, other.Blank)
 
 		for j := range office.Votes {
 			votes := &office.Votes[j]
-			otherVotes := procedure.First(other.Votes, func(v rules.Votes) bool { return v.Name == votes.Name })
+			otherVotes := slicex.First(other.Votes, func(v rules.Votes) bool { return v.Name == votes.Name })
 			votes.Against = max(votes.Against, otherVotes.Against)
 			votes.Abstain = max(votes.Abstain, otherVotes.Abstain)
 		}
@@ -142,8 +143,8 @@ func (b Ballot) DescribeUnknownTotals(sheets []Sheet) (sentences []string) {
 // findUnknownTotals returns which of VoidCell and BlankCell an agreed sheet does not tell for a contest.
 func (s Sheet) findUnknownTotals(contest rules.Contest) []CellKind {
 	count := s.Count()
-	office := procedure.First(count.Offices, func(o rules.OfficeCount) bool { return o.Office == contest.Office })
-	votes := procedure.Sum(office.Votes, func(v rules.Votes) int64 { return v.For })
+	office := slicex.First(count.Offices, func(o rules.OfficeCount) bool { return o.Office == contest.Office })
+	votes := slicex.Sum(office.Votes, func(v rules.Votes) int64 { return v.For })
 	marked := count.Returned - office.Void - office.Blank
 
 	fillsAllBallots := votes > contest.Seats*(marked-1)
@@ -151,7 +152,7 @@ func (s Sheet) findUnknownTotals(contest rules.Contest) []CellKind {
 		return nil
 	}
 
-	return procedure.Filter([]CellKind{VoidCell, BlankCell}, func(kind CellKind) bool {
+	return slicex.Filter([]CellKind{VoidCell, BlankCell}, func(kind CellKind) bool {
 		cell := SheetCell{Kind: kind, Office: contest.Office}
 		return slices.Contains(s.First.LeftBlank, cell) && slices.Contains(s.Second.LeftBlank, cell)
 	})

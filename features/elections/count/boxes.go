@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // Error codes for stations that are subject to a decision.
@@ -88,7 +89,7 @@ func SheetAt(sheets []Sheet, station string) Sheet {
 }
 
 func (b Ballot) stationsInState(state electing.BoxState) []string {
-	return procedure.FilterMap(b.Stations, func(s electing.Station) (string, bool) { return s.Name, b.Box(s.Name).State == state })
+	return slicex.FilterMap(b.Stations, func(s electing.Station) (string, bool) { return s.Name, b.Box(s.Name).State == state })
 }
 
 // VoidStations returns the stations whose boxes are void.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -68,7 +68,7 @@ func (c *Activities) compareWriteIns(ctx context.Context, number string, b Ballo
 
 // electedNames returns the names of the seated members whom this case has elected.
 func electedNames(seated []rules.Seated) []string {
-	return procedure.FilterMap(seated, func(s rules.Seated) (string, bool) { return s.Name, !s.Sitting })
+	return slicex.FilterMap(seated, func(s rules.Seated) (string, bool) { return s.Name, !s.Sitting })
 }
 
 // CancelBallot deletes ballot n unless it has a handout or a sheet, so that it can reopen with other candidates. It reports if n is gone.

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -214,7 +215,7 @@ type figure struct {
 
 // figureValue returns the number that has the label what in list, or 0 if there is none.
 func figureValue(list []figure, what string) int64 {
-	return procedure.First(list, func(f figure) bool { return f.what == what }).n
+	return slicex.First(list, func(f figure) bool { return f.what == what }).n
 }
 
 // listFigures returns all numbers of an entry, each with its label. It spells names as known does, and adds new names to known.

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -36,7 +37,7 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 	if !e.Ask || len(found) == 0 || e.Explanation != "" {
 		return nil
 	}
-	lines := procedure.Map(found, func(d doubt) string { return d.fact + "（" + d.check + "）" })
+	lines := slicex.Map(found, func(d doubt) string { return d.fact + "（" + d.check + "）" })
 	return procedure.Errorf(procedure.Invalid, CodeDoubtful, "%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。", station, strings.Join(lines, "；"))
 }
 
@@ -48,7 +49,7 @@ func (b Ballot) doubtsOnAgreedSheet(s Sheet) (q electing.Questioned, ok bool) {
 	}
 	last.Count = s.Count()
 	q.Station = s.Station
-	q.Doubts = procedure.Map(b.findDoubts(s.Station, last), func(d doubt) string { return d.fact })
+	q.Doubts = slicex.Map(b.findDoubts(s.Station, last), func(d doubt) string { return d.fact })
 	q.Explanations = s.explanations()
 	return q, len(q.Doubts) > 0
 }
@@ -123,7 +124,7 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 		}
 	}
 	if len(marks) > 0 && b.isMobile(station) { // doubts are published, and the box's few voters are known
-		check := strings.Join(procedure.Map(marks, func(d doubt) string { return d.fact }), "；")
+		check := strings.Join(slicex.Map(marks, func(d doubt) string { return d.fact }), "；")
 		marks = doubts{{"各栏的票数须核对", check}}
 	}
 	return append(d, marks...)

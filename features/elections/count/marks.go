@@ -3,7 +3,7 @@ package count
 import (
 	"strconv"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -20,8 +20,8 @@ type MissingMarks struct {
 // FindMissingMarks returns the figures of a person that at least one of the sheets lacks.
 func FindMissingMarks(office rules.Office, name string, sheets ...rules.CountSheet) (m MissingMarks) {
 	for _, s := range sheets {
-		o := procedure.First(s.Offices, func(o rules.OfficeCount) bool { return o.Office == office })
-		v := procedure.First(o.Votes, func(v rules.Votes) bool { return v.Name == name })
+		o := slicex.First(s.Offices, func(o rules.OfficeCount) bool { return o.Office == office })
+		v := slicex.First(o.Votes, func(v rules.Votes) bool { return v.Name == name })
 		if totalMarks(v) < s.Returned-o.Void-o.Blank {
 			m.NoAgainst = m.NoAgainst || v.Against == 0
 			m.NoAbstain = m.NoAbstain || v.Abstain == 0

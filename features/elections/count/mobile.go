@@ -3,13 +3,13 @@ package count
 import (
 	"fmt"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // station returns the ballot's station with a name, or the zero value.
 func (b Ballot) station(name string) electing.Station {
-	return procedure.First(b.Stations, func(o electing.Station) bool { return o.Name == name })
+	return slicex.First(b.Stations, func(o electing.Station) bool { return o.Name == name })
 }
 
 func (b Ballot) isMobile(station string) bool { return b.station(station).Mobile > 0 }
@@ -24,7 +24,7 @@ func describeVoters(box electing.Station) string {
 
 // droppedBoxes returns the mobile boxes that no decision has voided, and that are left out because they are over-full.
 func (b Ballot) droppedBoxes(sheets []Sheet) []string {
-	return procedure.FilterMap(b.Stations, func(s electing.Station) (string, bool) {
+	return slicex.FilterMap(b.Stations, func(s electing.Station) (string, bool) {
 		return s.Name, !b.isVoid(s.Name) && b.WhyLeftOut(SheetAt(sheets, s.Name)) != ""
 	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -68,7 +69,7 @@ func (known spellings) respellSheet(s rules.CountSheet) rules.CountSheet {
 // checkWriteIns refuses an ambiguous write-in: a bare name that equals the name of a candidate who is listed with a remark
 // in brackets.
 func (b Ballot) checkWriteIns(s rules.CountSheet) error {
-	candidates := procedure.FlatMap(b.Contests(), func(c rules.Contest) []string { return c.Candidates })
+	candidates := slicex.FlatMap(b.Contests(), func(c rules.Contest) []string { return c.Candidates })
 	for _, o := range s.Offices {
 		for _, v := range o.Votes {
 			if _, note := identity.SplitRemark(v.Name); note != "" || electing.HasName(candidates, v.Name) {

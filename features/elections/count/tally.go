@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -95,7 +96,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 			continue
 		}
 		zero := rules.OfficeCount{Office: c.Office}
-		zero.Votes = procedure.Map(c.Candidates, func(name string) rules.Votes { return rules.Votes{Name: name} })
+		zero.Votes = slicex.Map(c.Candidates, func(name string) rules.Votes { return rules.Votes{Name: name} })
 		r.Sheet = r.Sheet.Plus(rules.CountSheet{Offices: []rules.OfficeCount{zero}})
 	}
 	return r

@@ -10,7 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -72,7 +72,7 @@ func countRemovedVoters(current, next []Elector) int {
 		names[v.Name] = true
 	}
 
-	return procedure.Count(current, func(v Elector) bool { return !names[v.Name] })
+	return slicex.Count(current, func(v Elector) bool { return !names[v.Name] })
 }
 
 // draft is a row of the file with the values that could be parsed from it.

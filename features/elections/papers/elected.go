@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -83,7 +84,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	if strings.HasSuffix(c.Street, "街道") {
 		c.Street += "办事处"
 	}
-	c.Seats = procedure.Sum(e.Election.Contests, func(contest rules.Contest) int64 { return contest.Seats })
+	c.Seats = slicex.Sum(e.Election.Contests, func(contest rules.Contest) int64 { return contest.Seats })
 	for i, a := range all {
 		if !slices.ContainsFunc(all[i+1:], func(later confirmedResult) bool { return later.Ballot == a.Ballot }) {
 			a.Voters = rulings.TrueVoters(a.Voters)
@@ -229,7 +230,7 @@ func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title s
 					return T(c), err
 				}
 				c.Removals = e.describeRemovals(struck)
-				party, err := s.loadPartyLabels(ctx, e, procedure.Map(c.Members, func(m Elected) string { return m.Name }))
+				party, err := s.loadPartyLabels(ctx, e, slicex.Map(c.Members, func(m Elected) string { return m.Name }))
 				for i, m := range c.Members {
 					c.Members[i].Party = party(m.Name, "", m.Party)
 				}

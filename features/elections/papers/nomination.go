@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"gongzhi/internal/domain/document"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // Nominations are nomination forms (提名表), one for each nominee.
@@ -74,7 +74,7 @@ func (s Source) defineNominations() document.Kind {
 			Nominators: blanks(10), Entered: sampleDay()}),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
 			return listOnceKnown(e.kase, e.Nominated, document.Document[Nominations]{Data: func(ctx context.Context) (Nominations, error) {
-				party, err := s.loadPartyLabels(ctx, e, procedure.Map(e.People, func(p electing.Person) string { return p.Name }))
+				party, err := s.loadPartyLabels(ctx, e, slicex.Map(e.People, func(p electing.Person) string { return p.Name }))
 				if err != nil {
 					return Nominations{}, err
 				}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // PartyLetter is a request of a Party organisation (请示), or the reply of the street's Party committee (批复).
@@ -118,7 +119,7 @@ func (s Source) definePartyVetting() document.Kind {
 		NoArchive: true}
 	return definePartyDocument(s, spec, func(e partyElection) []document.Document[PartyVetting] {
 		return listOnceKnown(e.kase, e.Listed, newDocument("", "", func() PartyVetting {
-			return PartyVetting{e.heading(e.Listed.At), procedure.Map(e.Profiles, func(c electing.PartyCandidate) PartyProfile { return PartyProfile(c) })}
+			return PartyVetting{e.heading(e.Listed.At), slicex.Map(e.Profiles, func(c electing.PartyCandidate) PartyProfile { return PartyProfile(c) })}
 		}))
 	})
 }

@@ -7,8 +7,8 @@ import (
 
 	"gongzhi/features/elections/electorate"
 	"gongzhi/internal/domain/document"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // ProxyForm is the blank form with which a voter names an agent (委托书).
@@ -102,7 +102,7 @@ func (s Source) defineProxyCards() document.Kind {
 				if err != nil {
 					return cards, err
 				}
-				lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, procedure.Map(proxies, func(p electing.Proxy) string { return p.Voter }))
+				lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, slicex.Map(proxies, func(p electing.Proxy) string { return p.Voter }))
 				if err != nil {
 					return cards, err
 				}

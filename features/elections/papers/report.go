@@ -12,8 +12,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
 	"gongzhi/internal/domain/document"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -166,7 +166,7 @@ func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted
 	for _, o := range a.result.Sheet.Offices {
 		r.Offices = append(r.Offices, a.reportOffice(o, rulings, counted))
 	}
-	lines := procedure.FlatMap(r.Offices, func(o ReportOffice) []ReportLine { return o.Votes })
+	lines := slicex.FlatMap(r.Offices, func(o ReportOffice) []ReportLine { return o.Votes })
 	lacksFigure := func(l ReportLine) bool {
 		isWriteIn := strings.HasPrefix(l.Note, writeInNote) // nobody can vote against him
 		return !isWriteIn && (l.Against == count.NotEntered || l.Abstain == count.NotEntered)
@@ -200,8 +200,8 @@ func (a confirmedResult) describeTurnout() string {
 
 // reportOffice returns the report's table for one office, with the most votes first. It notes the seats that rulings have moved.
 func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings, counted []rules.CountSheet) ReportOffice {
-	contest := procedure.First(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
-	decided := procedure.First(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office })
+	contest := slicex.First(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
+	decided := slicex.First(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office })
 	out, wins := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}, "当选"
 	if o.Office == rules.Recalled {
 		out.Label, wins = "罢免（赞成即同意罢免）", "罢免通过"
@@ -213,7 +213,7 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Ruli
 	case decided.Need != rules.Unreachable:
 		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
 	}
-	elected := procedure.Map(decided.Elected, rulings.TrueWinner)
+	elected := slicex.Map(decided.Elected, rulings.TrueWinner)
 	for _, v := range o.Votes {
 		var notes []string
 		note := func(holds bool, text string) {
@@ -246,7 +246,7 @@ func (a confirmedResult) winners() []rules.Seated {
 }
 
 func (a confirmedResult) describeWinners() string {
-	names := procedure.Map(a.winners(), func(s rules.Seated) string { return officeLabel(s.Office) + s.Name })
+	names := slicex.Map(a.winners(), func(s rules.Seated) string { return officeLabel(s.Office) + s.Name })
 	return strings.Join(names, "、")
 }
 
@@ -294,7 +294,7 @@ func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Ruli
 }
 
 func describeAnnulments(rulings electing.Rulings) []string {
-	return procedure.FilterMap(rulings, func(r electing.Ruling) (string, bool) { return r.Text, r.ChangesResult() })
+	return slicex.FilterMap(rulings, func(r electing.Ruling) (string, bool) { return r.Text, r.ChangesResult() })
 }
 
 // officeLabel returns the label of an office. The seat reserved for a woman is labelled as a member's.

@@ -9,8 +9,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -108,7 +108,7 @@ func (s Source) loadStations(ctx context.Context, e election) ([]electing.Statio
 	if err != nil {
 		return nil, err
 	}
-	stations := procedure.Map(e.Places, func(p electing.Place) electing.Station { return p.Station })
+	stations := slicex.Map(e.Places, func(p electing.Place) electing.Station { return p.Station })
 	return stations, s.Hooks[e.kase.Kind].MarkStruck(ctx, e.kase.Number, form, stations)
 }
 

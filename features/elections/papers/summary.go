@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 const kindProgramme procedure.Kind = "election-programme"
@@ -70,7 +71,7 @@ func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSum
 		}
 		report.Elections = append(report.Elections, line)
 	}
-	totals := procedure.Map(bodies, func(body string) string {
+	totals := slicex.Map(bodies, func(body string) string {
 		return fmt.Sprintf("%d 个社区换届%s，%d 个已经选出。", held[body], body, elected[body])
 	})
 	report.Totals = strings.Join(totals, "")

@@ -10,8 +10,8 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -195,7 +195,7 @@ func (r *Reader) findLinesByName(ctx context.Context, number string, names []str
 	if err != nil {
 		return nil, err
 	}
-	called := procedure.FlatMap(names, func(name string) []string { return people.Names(electorate.NormalizeName(name)) })
+	called := slicex.FlatMap(names, func(name string) []string { return people.Names(electorate.NormalizeName(name)) })
 	slices.Sort(called)
 	var lines []electing.RollLine
 	for part := range slices.Chunk(slices.Compact(called), lookupBatch) {

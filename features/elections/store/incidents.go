@@ -11,8 +11,8 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
 	"gongzhi/features/elections/electorate"
-	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -88,5 +88,5 @@ func readDiscarded(tx *gorm.DB, number string, ballot int, voters []string) (map
 	if err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?", number, ballot, voters, discardedBy+"%").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the discarded ballot papers: %w", err)
 	}
-	return procedure.Index(rows, func(row handoutRow) (string, string) { return row.No, row.Station }), nil
+	return slicex.Index(rows, func(row handoutRow) (string, string) { return row.No, row.Station }), nil
 }

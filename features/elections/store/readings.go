@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/features/elections/count"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -47,7 +47,7 @@ func (r *Reader) CountReadings(ctx context.Context, number string, n int) ([]cou
 	}
 	var all []count.Reading
 	for _, s := range sheets {
-		bodies := procedure.FilterMap(rows, func(v sheetVersionRow) (string, bool) {
+		bodies := slicex.FilterMap(rows, func(v sheetVersionRow) (string, bool) {
 			return v.Body, v.Round == s.Round && v.Station == s.Station
 		})
 		if !slices.Contains(bodies, s.Body) { // an earlier release that runs beside this one writes no versions

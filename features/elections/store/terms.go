@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -70,7 +71,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the terms: %w", err)
 	}
-	kept := procedure.Index(rows, func(row termRow) (string, termRow) { return row.Community, row })
+	kept := slicex.Index(rows, func(row termRow) (string, termRow) { return row.Community, row })
 	rulings, err := r.Rulings(ctx)
 	if err != nil {
 		return nil, err
@@ -197,7 +198,7 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 	if err := tx.Where("community IN ?", codes).Find(&known).Error; err != nil {
 		return nil, fmt.Errorf("read the terms: %w", err)
 	}
-	before := procedure.Index(known, func(row termRow) (string, string) { return row.Community, row.Ends })
+	before := slicex.Index(known, func(row termRow) (string, string) { return row.Community, row.Ends })
 	var units []struct{ Code, Name, Parent, Path string }
 	if err := tx.Table("units").Select("code, name, parent, path").Where("code IN ?", codes).Order("path").Find(&units).Error; err != nil {
 		return nil, fmt.Errorf("read the communities: %w", err)

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // listDuties returns the duties of the polls that are not over.
@@ -147,18 +148,18 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 	if err != nil {
 		return nil, err
 	}
-	tasks = procedure.Filter(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage && t.Unfinished() })
+	tasks = slicex.Filter(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage && t.Unfinished() })
 	if err := h.Cases.Lists.FillExpected(ctx, tasks); err != nil {
 		return nil, err
 	}
 	for _, r := range requests {
 		asksHim := func(t record.Task) bool { return r.of.holds(t.Holder) }
-		since := slices.MinFunc(procedure.Map(r.sheets, lastEntryTime), time.Time.Compare)
+		since := slices.MinFunc(slicex.Map(r.sheets, lastEntryTime), time.Time.Compare)
 		d := awaited.Duty{
 			Key:   fmt.Sprintf("poll/%s/second/%s/%s", p.Number, r.of.ID, calendar.DateOf(since)),
 			Title: "录第二遍", Matter: kase.Title, Note: formatSheetNumbers(r.sheets),
 			Page: r.page(p.Number), Holders: []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
-			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: r.isAnnounced(), Task: procedure.First(tasks, asksHim).ID,
+			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: r.isAnnounced(), Task: slicex.First(tasks, asksHim).ID,
 		}
 		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
@@ -202,7 +203,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	if err != nil {
 		return nil, err
 	}
-	task := procedure.First(tasks, record.Task.Unfinished)
+	task := slicex.First(tasks, record.Task.Unfinished)
 	d := awaited.Duty{Key: "poll/" + p.Number + "/certified", Title: "第二人录入认证结果", Case: kase, Page: boardPage(p.Number),
 		Except: []string{p.Imported.By}, Since: cmp.Or(task.OpenedAt, kase.ChangedAt)}
 	if task.Due != nil {
@@ -210,7 +211,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	}
 	of, _ := h.Cases.Procedure(kase.Kind)
 	for _, e := range staff.people {
-		posts := procedure.Filter(e.posts, func(post procedure.Holder) bool { return slices.Contains(of.Organisers, post.Role) })
+		posts := slicex.Filter(e.posts, func(post procedure.Holder) bool { return slices.Contains(of.Organisers, post.Role) })
 		if e.ID == p.Imported.By || len(posts) == 0 {
 			continue
 		}

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 const maxListedSheets = 10
@@ -85,7 +86,7 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
 		}
 	}
-	return procedure.FilterMap(staff.people, func(e enterer) (entryRequest, bool) {
+	return slicex.FilterMap(staff.people, func(e enterer) (entryRequest, bool) {
 		return entryRequest{e, waiting[e.ID]}, len(waiting[e.ID]) > 0
 	}), nil
 }
@@ -105,7 +106,7 @@ func wasAskedToWitness(s ballot.Sheet, user string) bool {
 func lastEntryTime(s ballot.Sheet) time.Time { return cmp.Or(s.Second, s.First).At }
 
 func formatSheetNumbers(sheets []ballot.Sheet) string {
-	numbers := procedure.Map(sheets[:min(len(sheets), maxListedSheets)], func(s ballot.Sheet) string { return s.Voter })
+	numbers := slicex.Map(sheets[:min(len(sheets), maxListedSheets)], func(s ballot.Sheet) string { return s.Voter })
 	list := strings.Join(numbers, "、")
 	if len(sheets) > maxListedSheets {
 		return fmt.Sprintf("%s 号等 %d 张票", list, len(sheets))

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/servertest"
 )
 
@@ -93,7 +94,7 @@ func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 	require.NotEmpty(t, w.DutiesOf("witness")[0].Task, "it takes the place of his task")
 	all, err := w.App.Cases.AllDuties(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, 1, procedure.Count(all, func(d awaited.Duty) bool { return !d.Unreported }), "one delay is reported")
+	require.Equal(t, 1, slicex.Count(all, func(d awaited.Duty) bool { return !d.Unreported }), "one delay is reported")
 }
 
 func TestLateEntryIsAnnouncedOnce(t *testing.T) {

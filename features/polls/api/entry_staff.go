@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // enterer is a person who may enter ballots of a poll.
@@ -88,7 +89,7 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 		func(e enterer) bool { return len(e.posts) > 0 },
 	}
 	for _, preferred := range preferences {
-		people := procedure.Filter(staff.people, func(e enterer) bool { return preferred(e) && e.mayEnter(s) })
+		people := slicex.Filter(staff.people, func(e enterer) bool { return preferred(e) && e.mayEnter(s) })
 		if len(people) > 0 {
 			return people
 		}

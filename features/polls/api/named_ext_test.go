@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/servertest"
 )
 
@@ -101,7 +102,7 @@ func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 		for _, d := range duties {
 			require.NoError(t, told.QueueMessages(t.Context(), notify.DutyMessages(d, calendar.Official(), w.Now)))
 		}
-		return procedure.Filter(told.list, func(m notify.Message) bool { return m.TaskTitle == "录第二遍" })
+		return slicex.Filter(told.list, func(m notify.Message) bool { return m.TaskTitle == "录第二遍" })
 	}
 	messages := remind()
 	require.Len(t, messages, 1)

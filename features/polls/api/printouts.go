@@ -11,6 +11,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -227,7 +228,7 @@ func (h *Handlers) buildPrintedSheets(_ context.Context, m loadedPoll, _ ballot.
 // buildVisitLists returns the template data of the door-to-door lists, one for each building.
 func (h *Handlers) buildVisitLists(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
 	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
-		visits := procedure.Map(b.Lines, func(v ballot.Voter) printedVisit { return printedVisit{describeVoter(v), v.Contact} })
+		visits := slicex.Map(b.Lines, func(v ballot.Voter) printedVisit { return printedVisit{describeVoter(v), v.Contact} })
 		out = append(out, printedBuilding{b.Name, len(visits), visits})
 	}
 	return out, nil

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/platform/groupcommit"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // How many ballots share a transaction, and how long it may take.
@@ -54,7 +55,7 @@ func (b *Box) Wait() { b.writer.Wait() }
 // writeBatch casts a batch of ballots. A refusal is the result of its ballot; any other error fails the batch. Ballots of a failed
 // batch may have been stored anyway, and repeating the request then returns the receipt.
 func (b *Box) writeBatch(ctx context.Context, in []*queuedBallot) error {
-	casts := procedure.Map(in, func(one *queuedBallot) Cast { return one.cast })
+	casts := slicex.Map(in, func(one *queuedBallot) Cast { return one.cast })
 	ends := b.Store.Cast(ctx, casts, b.Clock)
 	if len(ends) != len(casts) {
 		return fmt.Errorf("cast: %d ends for %d ballots", len(ends), len(casts))

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/procedure/slicex"
 )
 
 // CodeShown refuses to freeze a roll that has not been on display for its days.
@@ -95,7 +96,7 @@ func loadAnsweredObjections(ctx context.Context, r Reader, number, about, to str
 	if err != nil {
 		return nil, err
 	}
-	open := procedure.Count(objections, func(o Objection) bool { return o.Answered == nil })
+	open := slicex.Count(objections, func(o Objection) bool { return o.Answered == nil })
 	if open > 0 {
 		return nil, refuse(procedure.Conflict, CodeObjection, "还有 %d 件对%s的异议未答复", open, to)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/internal/domain/roll"
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 	"gongzhi/rules/pattern"
@@ -93,7 +93,7 @@ func (k *checker) readRows(ctx context.Context) error {
 // doubtHugeHomes marks each home with more than ten times the median area of the homes, as a lost decimal point gives it.
 func (k *checker) doubtHugeHomes() {
 	homes := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Use != rules.Residential || d.line.Area == 0 })
-	areas := procedure.Map(homes, func(d *draft) int64 { return d.line.Area })
+	areas := slicex.Map(homes, func(d *draft) int64 { return d.line.Area })
 	slices.Sort(areas)
 	for _, d := range homes {
 		if median := areas[(len(areas)-1)/2]; d.line.Area > 10*median {

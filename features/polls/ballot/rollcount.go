@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -28,7 +29,7 @@ func CountVoters(lines []Line, o rules.RollOptions) (RollCount, error) {
 	if err := checkSpeakers(lines, roll); err != nil {
 		return RollCount{}, err
 	}
-	areas := procedure.Map(roll.Entries, func(e rules.RollEntry) int64 { return e.Weight.Area })
+	areas := slicex.Map(roll.Entries, func(e rules.RollEntry) int64 { return e.Weight.Area })
 	count := RollCount{Voters: len(roll.Entries), Total: roll.Total, Exposure: new(ExposureOf(areas))}
 	for _, l := range selectLines(lines, roll.Excluded) {
 		count.Excluded = append(count.Excluded, l.Code)
@@ -79,6 +80,6 @@ func selectLines(lines []Line, codes []string) []*Line {
 	for _, code := range codes {
 		wanted[code] = true
 	}
-	found := procedure.Filter(lines, func(l Line) bool { return wanted[l.Code] })
-	return procedure.Map(DeliveryOrder(found), func(i int32) *Line { return &found[i] })
+	found := slicex.Filter(lines, func(l Line) bool { return wanted[l.Code] })
+	return slicex.Map(DeliveryOrder(found), func(i int32) *Line { return &found[i] })
 }

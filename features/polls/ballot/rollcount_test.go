@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -36,7 +36,7 @@ func TestCountVotersAgreesWithBuildVoters(t *testing.T) {
 		if err != nil {
 			return
 		}
-		exposure := ballot.ExposureOf(procedure.Map(voters, func(v ballot.Voter) int64 { return v.Weight.Area }))
+		exposure := ballot.ExposureOf(slicex.Map(voters, func(v ballot.Voter) int64 { return v.Weight.Area }))
 		require.Equal(t, ballot.RollCount{Voters: len(voters), Total: total, Excluded: excluded, Exposure: &exposure}, got)
 	})
 }

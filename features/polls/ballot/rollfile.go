@@ -6,7 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -88,7 +88,7 @@ func countRemovedLines(current, next []Line) int {
 		}
 	}
 
-	return procedure.Count(current, func(l Line) bool {
+	return slicex.Count(current, func(l Line) bool {
 		return !codes[l.Code] && !slices.ContainsFunc(l.Owners, func(o Owner) bool { return names[o.Name] })
 	})
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -96,5 +96,5 @@ func (l Line) joinOwners(what func(Owner) string) string {
 
 // mapOwners applies what to each owner of the line.
 func (l Line) mapOwners(what func(Owner) string) []string {
-	return procedure.Map(l.Owners, what)
+	return slicex.Map(l.Owners, what)
 }

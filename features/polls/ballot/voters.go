@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -227,7 +228,7 @@ func maskNames(v Voter) string {
 		return DeveloperName
 	}
 	const most = 3
-	text := strings.Join(procedure.Map(v.Names[:min(most, len(v.Names))], identity.MaskName), "、")
+	text := strings.Join(slicex.Map(v.Names[:min(most, len(v.Names))], identity.MaskName), "、")
 	if len(v.Names) > most {
 		text += fmt.Sprintf("等%d人", len(v.Names))
 	}

@@ -9,7 +9,7 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 )
 
@@ -27,7 +27,7 @@ func (attachmentRow) TableName() string { return "attachments" }
 type lockedAttachments map[string]*attachmentRow
 
 func lockAttachments(tx *gorm.DB, casts []ballot.Cast) (lockedAttachments, error) {
-	ids := procedure.FlatMap(casts, func(c ballot.Cast) []string { return ballot.AttachmentIDs(c.Files, c.Signed) })
+	ids := slicex.FlatMap(casts, func(c ballot.Cast) []string { return ballot.AttachmentIDs(c.Files, c.Signed) })
 	if len(ids) == 0 {
 		return nil, nil // web ballots have no attachments
 	}

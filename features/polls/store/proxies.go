@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/rolls"
 )
 
@@ -33,7 +33,7 @@ func (p *pollBallots) loadAgentNames(tx *gorm.DB, agents []string) error {
 			if person.Speaker != "" {
 				names = []string{person.Speaker}
 			}
-			p.agentNames[row.No] = procedure.Map(names, ballot.AgentKey)
+			p.agentNames[row.No] = slicex.Map(names, ballot.AgentKey)
 		}
 	}
 	return nil

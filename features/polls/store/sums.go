@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 )
@@ -142,5 +142,5 @@ func (r *Reader) loadSums(ctx context.Context, numbers []string) (map[string]sum
 	if err != nil {
 		return nil, fmt.Errorf("read the sums: %w", err)
 	}
-	return procedure.Index(rows, func(row sumRow) (string, sumRow) { return row.Poll, row }), nil
+	return slicex.Index(rows, func(row sumRow) (string, sumRow) { return row.Poll, row }), nil
 }

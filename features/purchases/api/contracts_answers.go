@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // Some answers in a case make their entry in the book: see purchasing.CaseEntry. A client may still make that entry itself. Before the
@@ -44,7 +45,7 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 	}
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		key, _, _ := strings.Cut(e.Key, "#")
-		if !e.FromCase || slices.Contains(procedure.Map(wanted, contracts.CaseKey), key) {
+		if !e.FromCase || slices.Contains(slicex.Map(wanted, contracts.CaseKey), key) {
 			continue
 		}
 		undo := contracts.Entry{Key: e.Key + ".undo", Undo: &contracts.Undo{Seq: e.Seq, Why: "办件里的这一步已经更正，以办件为准。"}}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"gongzhi/features/purchases/contracts"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // loadOpinions returns the communities' answers in the contract's case about the milestone at a position, from 1.
@@ -25,7 +25,7 @@ func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]s
 		return nil, nil
 	}
 	opinions, err := s.loadOpinions(ctx, h, open+1)
-	return procedure.Map(opinions, func(o purchasing.Opinion) string { return o.Text }), err
+	return slicex.Map(opinions, func(o purchasing.Opinion) string { return o.Text }), err
 }
 
 // addCommunityOpinions writes into the acceptance e what the communities have said about its milestone, in the case and in their records

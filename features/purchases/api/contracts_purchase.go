@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -162,6 +163,6 @@ func (s *Service) linkToContractBook(ctx context.Context, number, label string) 
 // findContractID returns the id of the contract in force of a case, or "".
 func (s *Service) findContractID(ctx context.Context, number string) (string, error) {
 	all, err := s.Contracts.Contracts(ctx)
-	inForce := procedure.First(all, func(c contracts.Summary) bool { return c.IsInForceFor(number) })
+	inForce := slicex.First(all, func(c contracts.Summary) bool { return c.IsInForceFor(number) })
 	return inForce.ID, err
 }

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -145,7 +146,7 @@ func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) 
 // listReviewers returns the posts that are asked to review an entry.
 func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	if !b.NeedsHead(seq) {
-		return procedure.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: b.Unit, Role: r} }), nil
+		return slicex.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: b.Unit, Role: r} }), nil
 	}
 	return s.findReviewersOf(ctx, b, b.Entries[seq-1].By)
 }

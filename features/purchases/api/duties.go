@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // placementsWatchedDays is how long after the end of a case the publication of its notices is asked for.
@@ -56,7 +57,7 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	for _, k := range unfinished {
 		hasBook[k.Case] = hasBook[k.Case] || k.IsInForceFor(k.Case)
 	}
-	numbers := procedure.Map(recent, func(c record.Case) string { return c.Number })
+	numbers := slicex.Map(recent, func(c record.Case) string { return c.Number })
 	placements, err := s.Placements.PlacementsByCase(ctx, numbers)
 	if err != nil {
 		return nil, err
@@ -91,7 +92,7 @@ func (s *Service) listPlacementDuties(ctx context.Context, c record.Case, record
 		return nil, err
 	}
 	placed := placement.Current(records)
-	lacking := procedure.Filter(required, func(n record.Notice) bool { return placed[n.ID].Day.IsZero() })
+	lacking := slicex.Filter(required, func(n record.Notice) bool { return placed[n.ID].Day.IsZero() })
 	if len(lacking) == 0 {
 		return nil, nil
 	}
@@ -111,7 +112,7 @@ func (s *Service) loadRequiredNotices(ctx context.Context, c record.Case) ([]rec
 	if err != nil {
 		return nil, err
 	}
-	required := procedure.FilterMap(all.notices, func(n record.Notice) (record.Notice, bool) {
+	required := slicex.FilterMap(all.notices, func(n record.Notice) (record.Notice, bool) {
 		return record.Notice{ID: n.ID, From: n.From}, all.duties[n.ID].Required && all.duties[n.ID].Void == ""
 	})
 	return required, nil

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -31,7 +32,7 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 	if err != nil {
 		return nil, err
 	}
-	for _, summary := range procedure.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
+	for _, summary := range slicex.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
 		book, err := s.loadCachedBook(ctx, summary)
 		if procedure.AsError(err) != nil {
 			s.Logger.WarnContext(ctx, "the duties of an unreadable contract are left out", "contract", summary.ID, "error", err)
@@ -48,7 +49,7 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 		}
 		c := runningContract{id: summary.ID, book: book, kase: desk.Case}
 		if !summary.Annulled { // the tasks are about the contract that replaces it
-			c.tasks = procedure.Filter(desk.Tasks, record.Task.Unfinished)
+			c.tasks = slicex.Filter(desk.Tasks, record.Task.Unfinished)
 		}
 		list = append(list, c)
 	}
@@ -171,7 +172,7 @@ func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o co
 		isUndated := t.CanPay() && t.Day == "" && !t.Paused
 		return (asksForIt || isUndated) && t.Holder.IsSame(d.Holders[0])
 	}
-	d.Task = procedure.First(c.tasks, includesIt).ID
+	d.Task = slicex.First(c.tasks, includesIt).ID
 	return d, nil
 }
 

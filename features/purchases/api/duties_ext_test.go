@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/servertest"
 )
 
@@ -20,7 +21,7 @@ func listDutiesUnder(w *servertest.World, contract string) []awaited.Duty {
 	w.T.Helper()
 	duties, err := w.App.Cases.AllDuties(w.T.Context())
 	require.NoError(w.T, err)
-	return procedure.Filter(duties, func(d awaited.Duty) bool { return d.Contract == contract })
+	return slicex.Filter(duties, func(d awaited.Duty) bool { return d.Contract == contract })
 }
 
 func TestTheDutyAsksForAContractsReview(t *testing.T) {

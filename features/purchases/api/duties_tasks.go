@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Which obligations of a contract the tasks of its case ask for. The others are duties.
@@ -66,7 +67,7 @@ func (s *Service) findCashier(ctx context.Context, c runningContract) (*procedur
 // listTasksAskingFor returns the open tasks that ask for a payment or a recovery, whatever their days.
 func (s *Service) listTasksAskingFor(c runningContract, o contracts.Obligation) []record.Task {
 	isSame := func(asked contracts.Obligation) bool { return asked.Kind == o.Kind && asked.Of == o.Of }
-	return procedure.Filter(c.tasks, func(t record.Task) bool {
+	return slicex.Filter(c.tasks, func(t record.Task) bool {
 		return slices.ContainsFunc(s.listMoneyAskedBy(t, c.book.Obligations()), isSame)
 	})
 }
@@ -81,7 +82,7 @@ func remindsOf(t record.Task, o contracts.Obligation) bool {
 // listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its own day or,
 // since that day can differ, for what is due first. A payment that has come back is then considered last, as its task is over.
 func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
-	money := procedure.Filter(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover })
+	money := slicex.Filter(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover })
 	if s.settlesAll(t) {
 		return money
 	}
@@ -92,12 +93,12 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 		return nil
 	}
 	dueOn := func(day string) []contracts.Obligation {
-		return procedure.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
+		return slicex.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
 	}
 	if own := dueOn(t.AsOwed().Day); len(own) > 0 {
 		return own
 	}
-	if unreversed := procedure.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil }); len(unreversed) > 0 {
+	if unreversed := slicex.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil }); len(unreversed) > 0 {
 		money = unreversed
 	}
 	first := slices.MinFunc(money, func(a, b contracts.Obligation) int { return a.Day.Compare(b.Day) })

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -99,7 +100,7 @@ func (s *Service) buildCompletedReport(ctx context.Context, m meeting, form json
 }
 
 func listLabels(standings purchasing.Standings) []string {
-	return procedure.Map(standings.Bidders, func(b purchasing.Standing) string { return b.Label })
+	return slicex.Map(standings.Bidders, func(b purchasing.Standing) string { return b.Label })
 }
 
 // completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other forms stay unchanged.

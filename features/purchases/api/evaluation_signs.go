@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"gongzhi/features/purchases/committee"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -73,7 +73,7 @@ func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings p
 
 // buyersTemplate returns the buyer's published text and files of all rounds, which offers may share without a sign of collusion.
 func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
-	ids := procedure.FlatMap(m.tender.Rounds, func(r purchasing.TenderRound) []string { return r.Papers })
+	ids := slicex.FlatMap(m.tender.Rounds, func(r purchasing.TenderRound) []string { return r.Papers })
 	papers, err := s.Reader.Attachments(ctx, ids)
 	template := committee.Template{Text: m.tender.Need}
 	for _, a := range papers {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -173,7 +174,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		}
 		v.Resets, afterReset = append(v.Resets, resets...), append(afterReset, prints...)
 	}
-	bidders := procedure.Map(opened.offers, func(o openedOffer) string { return o.Supplier.ID })
+	bidders := slicex.Map(opened.offers, func(o openedOffer) string { return o.Supplier.ID })
 	var known dealings
 	if len(bidders) > 0 {
 		if known, err = s.unitDealings(ctx, opened.unit, bidders...); err != nil {
@@ -191,7 +192,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		line := OpenedOffer{Print: o.Fingerprint, Supplier: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Phone: o.Supplier.Phone,
 			Fen: o.Price, Members: o.Members, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: known.visibleMandate(mandates).Trust(),
 			AfterReset: slices.Contains(afterReset, o.Fingerprint)}
-		line.Lines = procedure.Map(o.Lines, func(l bidding.Line) BudgetLine { return BudgetLine(l) })
+		line.Lines = slicex.Map(o.Lines, func(l bidding.Line) BudgetLine { return BudgetLine(l) })
 		for _, f := range o.Files {
 			line.Files = append(line.Files, OpenedFile{Name: f.Name, Agreement: f.Agreement, Size: f.Size})
 		}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/internal/access"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -52,7 +53,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	ids := procedure.Map(all, func(k bidding.Known) string { return k.ID })
+	ids := slicex.Map(all, func(k bidding.Known) string { return k.ID })
 	d, err := s.ownDealings(ctx, ids...)
 	if err != nil {
 		return nil, err

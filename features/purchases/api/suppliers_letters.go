@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -108,7 +109,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err != nil {
 		return page, err
 	}
-	enclosed := procedure.Map(files, func(f enclosure) bidding.File { return f.File })
+	enclosed := slicex.Map(files, func(f enclosure) bidding.File { return f.File })
 	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: purchasing.LetterAbout(v.form.Get("about")), Points: v.form.Line("points")}.Check(enclosed...)
 	if err != nil {
 		return page, err

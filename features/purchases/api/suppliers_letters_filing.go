@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // letterFiling is the application that a letter amounts to, in the name of its sender.
@@ -100,7 +101,7 @@ func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about recor
 		return nil, err
 	}
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
-	return procedure.Map(check.Findings, func(found procedure.Finding) string { return found.Message }), err
+	return slicex.Map(check.Findings, func(found procedure.Finding) string { return found.Message }), err
 }
 
 // refuseUntimely returns the error for a 质疑 that came outside its period. number is the 质疑's own case, in which the buyer must reply.

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/platform/retry"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -220,7 +221,7 @@ func (s *Service) awaitedFinals(ctx context.Context, t tenderView) (until time.T
 		return until, nil, err
 	}
 	last := finals[len(finals)-1]
-	return last.Call.Until, procedure.Map(last.Invited, func(o bidding.Offer) bidding.Supplier { return o.Supplier }), nil
+	return last.Call.Until, slicex.Map(last.Invited, func(o bidding.Offer) bidding.Supplier { return o.Supplier }), nil
 }
 
 // participants returns the suppliers who have an offer in the last round of a tender, or have written about it.
@@ -229,7 +230,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Sup
 	if err != nil {
 		return nil, err
 	}
-	ids := procedure.Map(known, func(k bidding.Known) string { return k.ID })
+	ids := slicex.Map(known, func(k bidding.Known) string { return k.ID })
 	if ids, err = s.Bidding.Bidders(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), ids); err != nil {
 		return nil, err
 	}
@@ -237,7 +238,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Sup
 	for _, l := range letters {
 		ids = append(ids, l.Supplier.ID)
 	}
-	all := procedure.FilterMap(known, func(k bidding.Known) (bidding.Supplier, bool) { return k.Supplier, slices.Contains(ids, k.ID) })
+	all := slicex.FilterMap(known, func(k bidding.Known) (bidding.Supplier, bool) { return k.Supplier, slices.Contains(ids, k.ID) })
 	return all, err
 }
 

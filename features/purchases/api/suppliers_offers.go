@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -101,7 +102,7 @@ func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPag
 	if err := markAgreement(&o, v.form.Files); err != nil {
 		return page, err
 	}
-	contents := procedure.Map(v.form.Files, func(f rest.FormFile) []byte { return f.Content })
+	contents := slicex.Map(v.form.Files, func(f rest.FormFile) []byte { return f.Content })
 	if _, err := s.Bidding.Submit(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), o, contents); err != nil {
 		return page, err
 	}

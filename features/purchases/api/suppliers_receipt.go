@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -41,7 +42,7 @@ type fileView struct {
 
 func (t tenderView) viewOffer(o bidding.Offer) *offerView {
 	v := &offerView{Price: t.viewPrice(o.Price), Left: o.Price == 0, Project: o.Project, Bidder: o.Bidder(), Members: o.Members}
-	v.Lines = procedure.Map(o.Lines, func(l bidding.Line) lineView { return lineView{l.Name, viewSum(l.Fen).Yuan} })
+	v.Lines = slicex.Map(o.Lines, func(l bidding.Line) lineView { return lineView{l.Name, viewSum(l.Fen).Yuan} })
 	for _, f := range o.Files {
 		file := fileView{Name: f.Name, Size: formatFileSize(int64(f.Size))}
 		if f.SHA256 != "" {

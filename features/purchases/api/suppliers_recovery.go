@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -234,7 +235,7 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	if err != nil {
 		return nil, err
 	}
-	r := procedure.First(all, func(r bidding.Recovery) bool { return r.ID == in.ID })
+	r := slicex.First(all, func(r bidding.Recovery) bool { return r.ID == in.ID })
 	ctx, concerned := withResetSeat(ctx, units, r)
 	if !concerned {
 		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoRecovery, "没有这项申请。")

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"gongzhi/features/purchases/bidding"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -105,7 +105,7 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 		for _, f := range withdrawn[i] {
 			view.Withdrawn = append(view.Withdrawn, viewWithdrawn(f, s.Clock.Now()))
 		}
-		view.Letters = procedure.Filter(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) == i+1 })
+		view.Letters = slicex.Filter(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) == i+1 })
 		page.Rounds = append(page.Rounds, view)
 	}
 	page.Show, page.Title = "rounds", "递交和来函的记录"

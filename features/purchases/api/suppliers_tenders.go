@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
@@ -95,7 +96,7 @@ func maskTender(t purchasing.Tender) purchasing.Tender {
 	t.Need = identity.MaskCards(t.Need)
 	if t.Call != nil {
 		call := *t.Call
-		call.Needs = procedure.Map(call.Needs, func(need purchasing.CallNeed) purchasing.CallNeed {
+		call.Needs = slicex.Map(call.Needs, func(need purchasing.CallNeed) purchasing.CallNeed {
 			need.Text = identity.MaskCards(need.Text)
 			return need
 		})
@@ -189,7 +190,7 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 	if who == nil {
 		return nil
 	}
-	rounds := procedure.Map(views, func(v tenderView) bidding.Round { return roundOf(v.Number, v.Tender, len(v.Rounds)) })
+	rounds := slicex.Map(views, func(v tenderView) bidding.Round { return roundOf(v.Number, v.Tender, len(v.Rounds)) })
 	receipts, err := s.Bidding.Receipts(ctx, rounds, who.ID)
 	if err != nil || len(receipts) == 0 {
 		return err

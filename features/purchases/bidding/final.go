@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -23,7 +24,7 @@ type Final struct {
 
 // Invitation returns a supplier's original offer, and whether the supplier may submit a price in this round.
 func (f Final) Invitation(supplier string) (Offer, bool) {
-	return procedure.Find(f.Invited, func(o Offer) bool { return o.Supplier.ID == supplier })
+	return slicex.Find(f.Invited, func(o Offer) bool { return o.Supplier.ID == supplier })
 }
 
 // Finals returns the state of each round of final prices (calls) that followed round r, with the prices of the closed ones decrypted.
@@ -36,7 +37,7 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 	if err != nil {
 		return nil, err
 	}
-	firms := procedure.Map(offers, func(o Offer) identity.Firm { return identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code} })
+	firms := slicex.Map(offers, func(o Offer) identity.Firm { return identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code} })
 	all, left := make([]Final, len(calls)), map[string]bool{}
 	for i, call := range calls {
 		f := Final{Round: Round{Case: r.Case, No: r.No, Final: i + 1, Until: call.Until}, Call: call}

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -76,7 +77,7 @@ func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 	if o.Price < 1 || o.Price > c.Most {
 		return o, procedure.Errorf(procedure.Invalid, CodePrice, "申请金额须大于 0，每个项目最多申请 %s 元。", rules.Yuan(c.Most))
 	}
-	sum := procedure.Sum(o.Lines, func(l Line) int64 { return l.Fen })
+	sum := slicex.Sum(o.Lines, func(l Line) int64 { return l.Fen })
 	if sum != o.Price {
 		return o, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细合计 %s 元，申请金额是 %s 元：两者须相等。", rules.Yuan(sum), rules.Yuan(o.Price))
 	}

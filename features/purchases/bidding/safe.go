@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Blobs is a content-addressed blob store.
@@ -62,7 +63,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 		return Receipt{}, err
 	}
 	added := filesNotIn(o.Files, current.Files)
-	h.Size = procedure.Sum(added, func(f File) int64 { return int64(f.Size) })
+	h.Size = slicex.Sum(added, func(f File) int64 { return int64(f.Size) })
 	kept, err := s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
 		return key.encryptOffer(r, bidder, o)
@@ -118,7 +119,7 @@ func (s Safe) Unopened(ctx context.Context, r Round) (all []Receipt, err error) 
 		return nil, err
 	}
 	kept, err := s.Store.RoundOffers(ctx, key.pseudonym(r, ""))
-	return procedure.Map(kept, func(k Sealed) Receipt { return Receipt{At: k.At, Fingerprint: Fingerprint(k.Body)} }), err
+	return slicex.Map(kept, func(k Sealed) Receipt { return Receipt{At: k.At, Fingerprint: Fingerprint(k.Body)} }), err
 }
 
 // Open closes a round to further offers and decrypts them, in order of arrival. Before the deadline it returns CodeSealed.

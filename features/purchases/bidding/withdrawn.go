@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Withdrawn records that an offer was replaced or withdrawn, without its content.
@@ -52,7 +53,7 @@ func (k Key) encryptFileKeys(bidder string, files []File) ([]byte, error) {
 }
 
 func blobKeys(files []File) []string {
-	return procedure.Map(files, func(f File) string { return f.Key })
+	return slicex.Map(files, func(f File) string { return f.Key })
 }
 
 // Withdrawals returns a supplier's replaced and withdrawn offers, by index in rounds.

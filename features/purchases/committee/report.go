@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -26,7 +27,7 @@ type Judge struct {
 
 // Judge returns the committee member with that name in r.Judges, and whether there is one.
 func (r Report) Judge(name string) (Judge, bool) {
-	return procedure.Find(r.Judges, func(j Judge) bool { return identity.SameName(j.Name, name) })
+	return slicex.Find(r.Judges, func(j Judge) bool { return identity.SameName(j.Name, name) })
 }
 
 // Complete returns the report with the online sheets and the replacements taken from members, and with signs, each of which keeps the

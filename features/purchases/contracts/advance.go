@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -74,7 +74,7 @@ func (b *Book) shareOutAdvance() {
 		if b.statesShares() {
 			share = s.SetOff
 		}
-		for j, fen := range purchasing.Apportion(share, procedure.Map(s.Items, func(item ItemState) int64 { return item.Fen })) {
+		for j, fen := range purchasing.Apportion(share, slicex.Map(s.Items, func(item ItemState) int64 { return item.Fen })) {
 			s.Items[j].SetOff, s.agreed[j].SetOff = fen, fen
 		}
 	}
@@ -127,7 +127,7 @@ func (b *Book) setOffAdvance(seq int) {
 }
 
 func (s Stage) sumTaken() int64 {
-	return procedure.Sum(s.Items, func(item ItemState) int64 { return item.Taken })
+	return slicex.Sum(s.Items, func(item ItemState) int64 { return item.Taken })
 }
 
 func isReduced(j Judged) bool { return j.Verdict == Reduced }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // advanced returns a contract of 510,000 yuan in two halves. Its advance of 204,000 is the first milestone, and is paid.
@@ -243,7 +244,7 @@ func TestPayment_DoubtsPayeeAccountAndInvoice(t *testing.T) {
 		e := paid(t, 2, 1000_00, voucher)
 		e.Payment.Invoice, e.Payment.Payee, e.Payment.Account = invoice, payee, account
 		p.does(e)
-		return procedure.Map(p.book.Entries[len(p.book.Entries)-1].Warnings, func(f procedure.Finding) string { return f.Field })
+		return slicex.Map(p.book.Entries[len(p.book.Entries)-1].Warnings, func(f procedure.Finding) string { return f.Field })
 	}
 	require.Empty(t, pay("P1", "F1", p.book.Provider.Name, "6222 0000 1234"))
 	require.Equal(t, []string{"payee", "account", "invoice"}, pay("P2", "F1", "示例-张三", "6222 0000 9999"))

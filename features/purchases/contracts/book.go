@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -74,7 +74,7 @@ type ItemState struct {
 
 // Sum returns what the schedule pays for the milestone, less the agreed reductions.
 func (s Stage) Sum() int64 {
-	return procedure.Sum(s.Items, func(item ItemState) int64 { return item.Fen })
+	return slicex.Sum(s.Items, func(item ItemState) int64 { return item.Fen })
 }
 
 // Settled reports whether no item of the milestone awaits acceptance. It says nothing about payment.
@@ -210,7 +210,7 @@ func (b *Book) applyTerms(seq int, t Terms) {
 // addStage appends a milestone and posts its price. An advance is owed at once, without an acceptance.
 func (b *Book) addStage(seq int, m Milestone, supplement string) {
 	s := Stage{Milestone: m, Supplement: supplement, seq: seq, agreedDue: m.Due}
-	s.Items = procedure.Map(m.Items, func(item Item) ItemState { return ItemState{Item: item} })
+	s.Items = slicex.Map(m.Items, func(item Item) ItemState { return ItemState{Item: item} })
 	s.agreed = slices.Clone(s.Items)
 	b.post(seq, Claim, Open, m.Sum())
 	if m.Advance {
@@ -286,7 +286,7 @@ func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 }
 
 func (b *Book) findBond(kind BondKind) Bond {
-	return procedure.First(b.Bonds, func(bond Bond) bool { return bond.Kind == kind })
+	return slicex.First(b.Bonds, func(bond Bond) bool { return bond.Kind == kind })
 }
 
 // Total returns the price with the supplements and the agreed reductions that are not reversed.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -55,11 +56,11 @@ func TestAReviewNeedsASecondPersonAndARefusalItsReason(t *testing.T) {
 func TestTheHeadReviewsAgreementsAndWriteOffs(t *testing.T) {
 	t.Parallel()
 	p := started(t).after(funded(2027, 1), pending(supplement(t)))
-	require.Equal(t, []int{1, 3}, procedure.Filter([]int{0, 1, 2, 3, 4}, p.book.NeedsHead))
+	require.Equal(t, []int{1, 3}, slicex.Filter([]int{0, 1, 2, 3, 4}, p.book.NeedsHead))
 	require.True(t, overpaid(t).after(writtenOff(t, 1)).book.NeedsHead(6))
 	for seq, want := range map[int][]int{1: {1, 2}, 2: {3}} {
 		b := unreviewed(t).after(pending(supplement(t)), review(seq, true)).book
-		require.Equal(t, want, procedure.Filter([]int{0, 1, 2, 3, 4}, func(m int) bool { return b.ReviewOfMilestone(m) != nil }))
+		require.Equal(t, want, slicex.Filter([]int{0, 1, 2, 3, 4}, func(m int) bool { return b.ReviewOfMilestone(m) != nil }))
 	}
 }
 

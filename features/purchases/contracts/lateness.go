@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 // An entry is judged by its effect on the days of the milestones. A payment keeps a day that it has had, until the head of the
@@ -247,7 +248,7 @@ func (b *Book) DescribePostponement(seq int) (text string) {
 		if later.seq != seq {
 			continue
 		}
-		missed := procedure.Filter(b.missed, func(m missedDay) bool { return m.milestone == i+1 && b.isMissedKeptDay(m, seq) })
+		missed := slicex.Filter(b.missed, func(m missedDay) bool { return m.milestone == i+1 && b.isMissedKeptDay(m, seq) })
 		isLateAnyway := slices.ContainsFunc(missed, func(m missedDay) bool { return m.paidOn.After(later.day) })
 		switch {
 		case !s.laterDay.IsZero():

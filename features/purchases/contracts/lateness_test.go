@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -71,7 +72,7 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		}
 		assert.Equal(t, []any{c.due, c.wasLate, c.awaits}, []any{due, s.WasLate, s.Review}, name)
 		if c.awaits {
-			awaited := procedure.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
+			awaited := slicex.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 			assert.ErrorContains(t, b.checkReview(Entry{Review: &Review{Seq: awaited.Seq, Approved: true}}), "街道负责人或者区政府办", name)
 		}
 	}
@@ -231,7 +232,7 @@ func TestAContractThatIsRegisteredAgainKeepsItsDaysOfPayment(t *testing.T) {
 	require.Empty(t, daysFor(advance))
 	p := unregistered(t)
 	p = p.after(Entry{Agreed: new(care(t)), Kept: kept(2)}, on(p.today, firstHalf(t)), on(p.today, passed(t, 2)))
-	require.Equal(t, []string{"2027-12-31", "2027-07-05"}, procedure.Map(p.book.Stages, func(s Stage) string { return s.PayBy.String() }))
+	require.Equal(t, []string{"2027-12-31", "2027-07-05"}, slicex.Map(p.book.Stages, func(s Stage) string { return s.PayBy.String() }))
 }
 
 func TestAPaymentIsNotMissedAfterItsRejection(t *testing.T) {

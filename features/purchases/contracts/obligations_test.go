@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
 // obligation returns the first obligation of a kind, or zero.
 func (p *play) obligation(kind ObligationKind) Obligation {
-	return procedure.First(p.book.Obligations(), func(o Obligation) bool { return o.Kind == kind })
+	return slicex.First(p.book.Obligations(), func(o Obligation) bool { return o.Kind == kind })
 }
 
 // withBudget returns the contract of care with only this budget, which is for 2027.

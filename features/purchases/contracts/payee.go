@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -24,7 +25,7 @@ func findLastAccount(entries []Entry) string {
 // payeeDoubts warns if p goes to somebody other than the provider, to another account than the last payment, or repeats the invoice and
 // the sum of an earlier one.
 func (b *Book) payeeDoubts(p Payment) procedure.Findings {
-	firms := procedure.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
+	firms := slicex.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
 	found := purchasing.DoubtPayee(CodeProvider, p.Payee, p.Account, b.Provider.Label(), firms...)
 	last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries)) // a reversed payment counts if no other names an account
 	if last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {

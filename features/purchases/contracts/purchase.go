@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -155,7 +156,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 	for _, e := range b.approvedWriteOffs() {
 		told.Returns = append(told.Returns, b.describeWriteOff(*e.WriteOff))
 	}
-	told.Left = procedure.Map(b.Dues(calendar.Date{}, Limits{}), func(d Due) string { return d.What })
+	told.Left = slicex.Map(b.Dues(calendar.Date{}, Limits{}), func(d Due) string { return d.What })
 	for _, s := range b.Stages {
 		if s.Refused && s.Accepted > s.Paid {
 			told.Left = append(told.Left, "“"+s.Name+"”复核没有通过，不能支付")

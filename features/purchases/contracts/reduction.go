@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -26,7 +26,7 @@ type Cut struct {
 
 // Sum returns by how much the contract's price falls.
 func (r Reduction) Sum() int64 {
-	return procedure.Sum(r.Cuts, func(c Cut) int64 { return c.Fen })
+	return slicex.Sum(r.Cuts, func(c Cut) int64 { return c.Fen })
 }
 
 func (r Reduction) concerns(milestone int) bool {

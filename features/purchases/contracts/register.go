@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -123,7 +124,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
 			return invalidf(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
 		}
-		amounts := procedure.Map(within[i], (*Milestone).Sum)
+		amounts := slicex.Map(within[i], (*Milestone).Sum)
 		for j, share := range purchasing.Apportion(p.Sum()+p.SetOff-sums[i], amounts) {
 			within[i][j].SetOff = share
 		}

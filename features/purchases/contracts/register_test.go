@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -192,7 +193,7 @@ func TestWhatAContractAddsToTheYearsPurchases(t *testing.T) {
 	} {
 		all, err := Purchases(t.Context(), shelf{book: c.in.book}, "XW-01", c.except, cases)
 		require.NoError(t, err)
-		assert.Equal(t, c.want, procedure.Map(all, func(b rules.Bought) int64 { return b.Budget }), name)
+		assert.Equal(t, c.want, slicex.Map(all, func(b rules.Bought) int64 { return b.Budget }), name)
 		assert.Equal(t, caseNumber, all[0].Number, name)
 	}
 }

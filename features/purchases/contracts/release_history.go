@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -56,7 +56,7 @@ func releaseTime(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(ti
 // or call itself. The package has no releases while nothing is public.
 func Releases(pub Publication, sources []Source) (Release, error) {
 	processes, err := buildProcesses(pub, sources, "")
-	return pub.newPackage(procedure.FlatMap(processes, func(p *process) []ocdsRelease { return p.releases })), err
+	return pub.newPackage(slicex.FlatMap(processes, func(p *process) []ocdsRelease { return p.releases })), err
 }
 
 // nameScheme identifies a supplier whose credit code is not known.

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/purchases/contracts/ocdstest"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -179,7 +179,7 @@ func TestEachBookBelongsToTheAwardOfItsTime(t *testing.T) {
 	all, err := Releases(withPages, sources)
 	require.NoError(t, err)
 	require.Equal(t, []string{"n0 tender", "n1 award", "n2 contract", "b1-1 contractUpdate", "b1-2 implementation", "n3 award", "n4 contract",
-		"b2-2 contractUpdate", "r contractUpdate"}, procedure.Map(all.Releases, func(r ocdsRelease) string { return r.ID + " " + r.Tag[0] }))
+		"b2-2 contractUpdate", "r contractUpdate"}, slicex.Map(all.Releases, func(r ocdsRelease) string { return r.ID + " " + r.Tag[0] }))
 	signed := all.Releases[8].Contracts
 	require.Equal(t, []string{"HT-1", "合同编号：HT-2026-08", "HT-2", ""}, []string{signed[0].ID, signed[0].Description, signed[1].ID, signed[1].Description})
 	require.Equal(t, []ocdsRelated{{"R", []string{"renewalProcess"}, "ocid", "ocds-213czf-R"}}, signed[1].Related)
@@ -188,7 +188,7 @@ func TestEachBookBelongsToTheAwardOfItsTime(t *testing.T) {
 	require.NoError(t, err)
 	r := own.Releases[0]
 	require.Equal(t, []string{"HT-2", "B"}, []string{r.Contracts[0].ID, r.Awards[0].ID}, "its own contract comes first")
-	require.Equal(t, []string{"CN-GONGZHI-UNIT", "CN-USCI", "CN-GONGZHI-NAME"}, procedure.Map(r.Parties, func(p ocdsParty) string { return p.Identifier.Scheme }))
+	require.Equal(t, []string{"CN-GONGZHI-UNIT", "CN-USCI", "CN-GONGZHI-NAME"}, slicex.Map(r.Parties, func(p ocdsParty) string { return p.Identifier.Scheme }))
 }
 
 func TestALaterNoticeLeavesThePublishedLots(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -80,7 +80,7 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 			status += " " + lot.Status
 			assert.Equal(t, fmt.Sprint(i+1), lot.ID, name)
 		}
-		documents := procedure.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string { return d.Type })
+		documents := slicex.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string { return d.Type })
 		assert.Equal(t, []any{[]string{c.tag}, c.status, c.value}, []any{r.Tag, status, r.Tender.Value.Amount}, name)
 		assert.Equal(t, c.documents, strings.Join(documents, " "), name)
 		assert.Len(t, r.Tender.Amendments, c.amendments, name)
@@ -113,7 +113,7 @@ func TestAVoidResultEndsItsAwardAndContract(t *testing.T) {
 	require.Equal(t, []string{"awardCancellation"}, r.Tag)
 	require.Equal(t, ocdsAward{ID: "A", Status: "cancelled", Date: releaseTime(hour(2)), Value: ocdsValueOfFen(50), Suppliers: []ocdsRef{{"A-1", "示例-暖阳"}},
 		Lots: []string{"1"}, Documents: []ocdsDocument{{"n2", "awardNotice", "结果公告", "/P", releaseTime(hour(2)), "text/html"}}}, r.Awards[0])
-	require.Equal(t, []string{"HT-1 terminated", "B active"}, procedure.Map(r.Contracts, func(c ocdsContract) string { return c.ID + " " + c.Status }))
+	require.Equal(t, []string{"HT-1 terminated", "B active"}, slicex.Map(r.Contracts, func(c ocdsContract) string { return c.ID + " " + c.Status }))
 	require.Empty(t, r.Contracts[0].Description)
 	require.Zero(t, r.Contracts[0].Period)
 }

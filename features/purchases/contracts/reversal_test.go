@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 )
 
 func undo(seq int) Entry { return Entry{Undo: &Undo{Seq: seq, Why: "写错"}} }
@@ -121,9 +122,9 @@ func TestAddedBudget(t *testing.T) {
 	p.book.Entries[4].At = p.today.Start()
 	p.refused(CodeBudget, on(p.today, paid(t, 2, 500, "P1")))
 	isHeldUp := func(o Obligation) bool { return o.Of == "2" && o.Review == 5 }
-	require.Equal(t, 1, procedure.Count(p.book.Obligations(), isHeldUp), "the reviewer is asked, and not the cashier")
+	require.Equal(t, 1, slicex.Count(p.book.Obligations(), isHeldUp), "the reviewer is asked, and not the cashier")
 	p.does(review(5, true))
-	require.Zero(t, procedure.Count(p.book.Obligations(), isHeldUp))
+	require.Zero(t, slicex.Count(p.book.Obligations(), isHeldUp))
 	p.does(on(p.today, paid(t, 2, 500, "P1")))
 	p.refused(CodeBudget, undo(5))
 

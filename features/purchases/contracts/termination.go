@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -61,7 +62,7 @@ func (t Termination) earnedFen() int64 {
 
 // Termination returns the contract's early termination, or nil.
 func (b *Book) Termination() *Termination {
-	return procedure.First(b.EntriesInForce(), func(e Entry) bool { return e.Termination != nil }).Termination
+	return slicex.First(b.EntriesInForce(), func(e Entry) bool { return e.Termination != nil }).Termination
 }
 
 // sumAcceptedAndAdvances returns the sum of the agreed advances, and the value of the accepted items without the shares that

@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -118,7 +119,7 @@ type Item struct {
 
 // Sum returns the price of the milestone.
 func (m Milestone) Sum() int64 {
-	return procedure.Sum(m.Items, func(i Item) int64 { return i.Fen })
+	return slicex.Sum(m.Items, func(i Item) int64 { return i.Fen })
 }
 
 // cite returns article in brackets for an error message. It returns "" for a grant, and for 政府采购法 below the purchase limit.

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -52,7 +53,7 @@ func (b *Book) overrulingDoubts(e Entry) (found procedure.Findings) {
 // grantsMoreThan reports whether a values an item higher than another acceptance of the same milestone.
 func (a Acceptance) grantsMoreThan(other Acceptance) bool {
 	isRaised := func(was Judged) bool {
-		is, _ := procedure.Find(a.Items, func(j Judged) bool { return j.Item == was.Item })
+		is, _ := slicex.Find(a.Items, func(j Judged) bool { return j.Item == was.Item })
 		return was.Verdict != Passed && (is.Verdict == Passed || is.Fen > was.Fen)
 	}
 	return a.Milestone == other.Milestone && slices.ContainsFunc(other.Items, isRaised)

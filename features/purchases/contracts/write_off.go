@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -32,7 +33,7 @@ func (b *Book) approvedWriteOffs() []Entry {
 
 // WrittenOff returns how much of the overpayment has been given up or passed on, and has not come back since.
 func (b *Book) WrittenOff() int64 {
-	fen := procedure.Sum(b.approvedWriteOffs(), func(e Entry) int64 { return e.WriteOff.Fen })
+	fen := slicex.Sum(b.approvedWriteOffs(), func(e Entry) int64 { return e.WriteOff.Fen })
 	return min(fen, b.sumExcess())
 }
 

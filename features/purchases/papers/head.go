@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -67,7 +67,7 @@ func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, dra
 
 // communityNames joins the names that the communities had at a.At, or returns a blank to fill in by hand if there are none.
 func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
-	names := procedure.Map(codes, func(code string) string { return f.UnitName(code, a.At) })
+	names := slicex.Map(codes, func(code string) string { return f.UnitName(code, a.At) })
 	return orBlank(strings.Join(names, "、"))
 }
 

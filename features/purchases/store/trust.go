@@ -10,7 +10,7 @@ import (
 
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	core "gongzhi/store"
 	"gongzhi/store/db"
 )
@@ -56,7 +56,7 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 	if err := r.db.Read(ctx).Order("at, id").Find(&mandates).Error; err != nil {
 		return nil, fmt.Errorf("read the mandates: %w", err)
 	}
-	last := procedure.Index(mandates, func(m mandateRow) (string, mandateRow) { return m.Supplier, m })
+	last := slicex.Index(mandates, func(m mandateRow) (string, mandateRow) { return m.Supplier, m })
 	all, err := db.Convert(rows, func(s supplierRow) (bidding.Known, error) {
 		who, err := s.decrypt(r.safe)
 		if err != nil {

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 //go:embed approval.txt
@@ -127,11 +128,11 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	if a.Resident {
 		a.Seals = []string{"承办单位"}
 	}
-	a.Attachments = procedure.FilterMap(d.Filing.Attachments, func(file record.Attachment) (string, bool) {
+	a.Attachments = slicex.FilterMap(d.Filing.Attachments, func(file record.Attachment) (string, bool) {
 		return file.Name, !isReplaced(of.Procedure, d.Filing, file.ID)
 	})
 	a.WithDeadlines = of.Filter["deadlines"] == "true"
-	a.Deadlines = procedure.Map(d.Deadlines, newDeadlineRow)
+	a.Deadlines = slicex.Map(d.Deadlines, newDeadlineRow)
 	f, err := newFormFormatter(d.Filing, of.Units, c.ClosedAt)
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)

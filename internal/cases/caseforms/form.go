@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -236,7 +237,7 @@ func (f formFormatter) formatByStreet(codes []any) string {
 		}
 		text := fmt.Sprintf("全部 %d 个社区", len(own))
 		if !whole {
-			text = strings.Join(procedure.Map(own, func(code any) string { return f.unitName(fmt.Sprint(code)) }), "、")
+			text = strings.Join(slicex.Map(own, func(code any) string { return f.unitName(fmt.Sprint(code)) }), "、")
 		}
 		lines = append(lines, cmp.Or(f.unitName(street), "其他")+"："+text)
 	}

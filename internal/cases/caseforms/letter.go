@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 //go:embed letter.txt
@@ -156,7 +157,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 	}
 	fields, _ := procedure.DecodeTree(l.formAtIssue(filing)).(map[string]any)
 	for _, name := range slices.Concat(l.Private, l.Tables) {
-		s := procedure.First(f.fields, func(s schema) bool { return s.name == name })
+		s := slicex.First(f.fields, func(s schema) bool { return s.name == name })
 		switch {
 		case filing.PrivateErased && slices.Contains(l.Private, name):
 			values[name] = "〔已删除〕"

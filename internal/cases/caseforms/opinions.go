@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // withoutOwnTasks returns the tasks without those that isOwnTask reports. One that was late or had a card stays.
@@ -31,7 +32,7 @@ func isOwnTask(p procedure.Procedure, t cases.TaskView) bool {
 
 // markLapsed returns tasks, with a note in the label of each answer that no longer stands.
 func markLapsed(tasks []cases.TaskView, hasLapsed func(task string) bool) []cases.TaskView {
-	return procedure.Map(tasks, func(t cases.TaskView) cases.TaskView {
+	return slicex.Map(tasks, func(t cases.TaskView) cases.TaskView {
 		if t.State == record.TaskDone && hasLapsed(t.ID) {
 			t.Label = describeOutcome(t) + "（此后有退回或者更正，已不作数）"
 		}

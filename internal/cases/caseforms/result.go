@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 type resultTable struct {
@@ -42,12 +43,12 @@ type change struct {
 func (a *approval) addResult(b procedure.Brief) {
 	a.Result = strings.TrimSpace(b.Headline + "\n" + b.Note)
 	for _, t := range b.Tables {
-		heads := procedure.Map(t.Columns, func(c procedure.BriefColumn) string { return c.Title })
+		heads := slicex.Map(t.Columns, func(c procedure.BriefColumn) string { return c.Title })
 		if t.BarHead != "" { // paper has no bars, so their threshold stands with the figures
 			heads[len(heads)-1] += "（" + t.BarHead + "）"
 		}
 		table := resultTable{Title: t.Title, Heads: []resultRow{newResultRow(heads...)}}
-		table.Rows = procedure.Map(t.Rows, func(row procedure.BriefRow) resultRow { return newResultRow(row.Cells...) })
+		table.Rows = slicex.Map(t.Rows, func(row procedure.BriefRow) resultRow { return newResultRow(row.Cells...) })
 		a.Tables = append(a.Tables, table)
 	}
 	for _, f := range b.Findings {
@@ -65,7 +66,7 @@ func newResultRow(cells ...string) resultRow {
 // listChangeRows converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.
 func listChangeRows(changes []cases.FormChange) (all []changeRow) {
 	for _, c := range slices.Backward(changes) {
-		values := procedure.Map(c.Values, func(v procedure.ChangedValue) change { return change{v.Title, cmp.Or(v.Was, "—"), v.Now} })
+		values := slicex.Map(c.Values, func(v procedure.ChangedValue) change { return change{v.Title, cmp.Or(v.Was, "—"), v.Now} })
 		all = append(all, changeRow{Version: c.Version, By: c.By, At: formatMoment(c.At), Why: c.Why, Changes: values})
 	}
 	return all

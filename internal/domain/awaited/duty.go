@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Duty is work that somebody owes and that no task asks for. It is never stored: it exists as long as its DutySource derives it.
@@ -162,7 +163,7 @@ func (d Duty) Items() []Item {
 	if d.Vacant {
 		item.Obstacle = Vacancy
 	}
-	return procedure.Map(d.Holders, func(h procedure.Holder) Item {
+	return slicex.Map(d.Holders, func(h procedure.Holder) Item {
 		item.Holder = h
 		return item
 	})

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Posts are the units, and the posts in which somebody can act today.
@@ -39,7 +40,7 @@ func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, file
 	}
 	candidates = slices.Concat(candidates, p.heldAtOrAbove(procedure.StreetHead, holder.Unit),
 		p.heldInDistrict(procedure.GovernmentOffice, holder.Unit), p.heldInDistrict(procedure.Supervision, holder.Unit))
-	return procedure.First(candidates, func(c procedure.Holder) bool { return c.Unit != holder.Unit || c.Role != holder.Role })
+	return slicex.First(candidates, func(c procedure.Holder) bool { return c.Unit != holder.Unit || c.Role != holder.Role })
 }
 
 // Follower returns the post responsible for following up an item that is not a task. It is the first filled post among the role duty,
@@ -57,7 +58,7 @@ func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.H
 	case procedure.AtInitiator:
 		return p.heldAtOrAbove(seat.Role, filer)
 	case procedure.AtNamed:
-		return procedure.FlatMap(seat.Units.Codes(), func(code string) []procedure.Holder { return p.heldAtOrAbove(seat.Role, code) })
+		return slicex.FlatMap(seat.Units.Codes(), func(code string) []procedure.Holder { return p.heldAtOrAbove(seat.Role, code) })
 	}
 	return append(p.heldAtOrAbove(seat.Role, unit), p.heldAtOrAbove(seat.Role, filer)...)
 }

@@ -26,6 +26,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Path is the way that a case has taken through a graph.
@@ -136,7 +137,7 @@ func Trace(graph *procedure.Graph, events []procedure.Event, undoing Undoing) (*
 
 // OpenSteps returns the ids of the steps that have an open stage or wait, in reading order.
 func (p *Path) OpenSteps() []string {
-	return procedure.FilterMap(p.graph.Steps, func(s procedure.GraphStep) (string, bool) { return s.ID, p.visits[s.ID].isOpen() })
+	return slicex.FilterMap(p.graph.Steps, func(s procedure.GraphStep) (string, bool) { return s.ID, p.visits[s.ID].isOpen() })
 }
 
 // addEvent moves the path on by one event. It ignores the events that move nothing.
@@ -425,6 +426,6 @@ func (p *Path) deviate(e procedure.Event, format string, args ...any) {
 
 // describeExits lists the exits for the text of a deviation.
 func (p *Path) describeExits() string {
-	all := procedure.Map(p.exits, func(x *exit) string { return fmt.Sprintf("%s (%s)", cmp.Or(x.step, "the filing"), x.answer) })
+	all := slicex.Map(p.exits, func(x *exit) string { return fmt.Sprintf("%s (%s)", cmp.Or(x.step, "the filing"), x.answer) })
 	return strings.Join(all, ", ")
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // State is a closed case with its tasks and stages.
@@ -60,7 +61,7 @@ func (w *writer) confirmations() []record.Task {
 
 // openTask returns the open confirmation that the command names.
 func (w *writer) openTask() (record.Task, bool) {
-	return procedure.Find(w.confirmations(), func(t record.Task) bool { return t.ID == w.cmd.Task && t.Unfinished() })
+	return slicex.Find(w.confirmations(), func(t record.Task) bool { return t.ID == w.cmd.Task && t.Unfinished() })
 }
 
 // checkCommand returns why the case does not take the command, or nil.

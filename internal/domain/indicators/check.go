@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Error codes.
@@ -74,7 +75,7 @@ func (s Source) withoutUnusedFields(catalog []procedure.Procedure) Source {
 
 // Procedure returns the source's procedure, if the catalogue has it.
 func (s Source) Procedure(catalog []procedure.Procedure) (procedure.Procedure, bool) {
-	return procedure.Find(catalog, func(p procedure.Procedure) bool { return p.Kind == s.Kind })
+	return slicex.Find(catalog, func(p procedure.Procedure) bool { return p.Kind == s.Kind })
 }
 
 // validate returns why the indicator is invalid, as the rest of a Chinese sentence that begins with its title, or "".

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Text describes what a source counts, in Chinese.
@@ -39,7 +40,7 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 }
 
 func joinAnswerLabels(stage procedure.Stage, answers []procedure.Answer, between string) string {
-	list := procedure.FilterMap(stage.Options, func(o procedure.Option) (string, bool) {
+	list := slicex.FilterMap(stage.Options, func(o procedure.Option) (string, bool) {
 		return "「" + o.Label + "」", slices.Contains(answers, o.Answer)
 	})
 	return strings.Join(list, between)

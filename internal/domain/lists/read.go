@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -113,7 +114,7 @@ func (r *reader) warnOfRemovals() {
 	}
 
 	for _, kind := range kinds {
-		stored := procedure.Count(current, func(item procedure.ListItem) bool { return item.Kind == kind })
+		stored := slicex.Count(current, func(item procedure.ListItem) bool { return item.Kind == kind })
 		r.report.WarnOfRemoval(kindTitles[kind]+"清单", "项", removed[kind], stored)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Write writes a list as the .xlsx that Read reads. Without items it is the empty template. A second sheet explains the columns.
@@ -16,7 +17,7 @@ func Write(items []procedure.ListItem) ([]byte, error) {
 	}
 	form.Help = append(form.Help, nil, []any{"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。"})
 	for _, item := range items {
-		row := procedure.Map(columns, func(c column) any { return c.text(item) })
+		row := slicex.Map(columns, func(c column) any { return c.text(item) })
 		form.Rows = append(form.Rows, row)
 	}
 	return form.XLSX()

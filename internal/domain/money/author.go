@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Author is somebody who has written the value that a money field has now.
@@ -37,7 +38,7 @@ func (a Author) decidesAt(s procedure.Stage) bool {
 
 // entersAfter reports whether the author's post has the stage s before the value is entered. A return or the next period leads back to it.
 func (a Author) entersAfter(p procedure.Procedure, s procedure.Stage) bool {
-	table, _ := procedure.Find(p.Tables, func(t procedure.Table) bool { return t.Name == a.Field })
+	table, _ := slicex.Find(p.Tables, func(t procedure.Table) bool { return t.Name == a.Field })
 	asking := slices.IndexFunc(p.Stages, func(o procedure.Stage) bool { return o.Name == table.Stage || slices.Contains(o.Asks, a.Field) })
 	place := slices.IndexFunc(p.Stages, func(o procedure.Stage) bool { return o.Name == s.Name })
 	return a.By.Role == s.Seat.Role && place <= asking

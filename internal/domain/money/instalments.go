@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -53,7 +54,7 @@ func (t *Trail) selectPaid(parts []instalment) []instalment {
 		return nil
 	}
 	word := func(i instalment) string { return t.titleOf(i.field).Instalment() }
-	if titled := procedure.Filter(parts, func(i instalment) bool { return word(i) != "" }); len(titled) > 0 {
+	if titled := slicex.Filter(parts, func(i instalment) bool { return word(i) != "" }); len(titled) > 0 {
 		return slices.CompactFunc(titled, func(a, b instalment) bool { return word(a) == word(b) })
 	}
 	for _, part := range slices.Backward(parts) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func sampleProcedure() procedure.Procedure {
@@ -135,7 +136,7 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 	} {
 		p := sampleProcedure()
 		doubts := NewPayment(p, procedure.Intake{}, c.events, p.Stages[3], person("payer"), nil).Doubts()
-		require.Equal(t, c.want, strings.Join(procedure.Map(doubts, func(f procedure.Finding) string { return f.Code }), " "), name)
+		require.Equal(t, c.want, strings.Join(slicex.Map(doubts, func(f procedure.Finding) string { return f.Code }), " "), name)
 	}
 }
 

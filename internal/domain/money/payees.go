@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -37,7 +38,7 @@ func (p payee) names() []string {
 	if p.title.NamesAccount() || accountNumber.MatchString(p.text) {
 		words = nameSeparator.Split(p.text, -1)
 	}
-	return procedure.FilterMap(words, func(word string) (string, bool) {
+	return slicex.FilterMap(words, func(word string) (string, bool) {
 		name := identity.FoldName(word)
 		return name, name != ""
 	})
@@ -75,11 +76,11 @@ func (p payee) hasAccountOf(other payee) bool {
 
 // findContradicted returns a known payee that p contradicts, if its name or its account is none of the known ones.
 func (p payee) findContradicted(known []payee) (payee, bool) {
-	named := procedure.Filter(known, func(o payee) bool { return len(o.names()) > 0 })
+	named := slicex.Filter(known, func(o payee) bool { return len(o.names()) > 0 })
 	if len(p.names()) > 0 && len(named) > 0 && !slices.ContainsFunc(named, p.hasNameOf) {
 		return named[0], true
 	}
-	numbered := procedure.Filter(known, func(o payee) bool { return o.account() != "" })
+	numbered := slicex.Filter(known, func(o payee) bool { return o.account() != "" })
 	if p.account() != "" && len(numbered) > 0 && !slices.ContainsFunc(numbered, p.hasAccountOf) {
 		return numbered[0], true
 	}
@@ -94,8 +95,8 @@ func (p Payment) findSecondPayees() (found procedure.Findings) {
 		if slices.ContainsFunc(approvals, func(a Approval) bool { return slices.Contains(a.payees, field) }) {
 			continue
 		}
-		earlier := procedure.Filter(p.proc.Payees, func(other string) bool { return p.firstWritten[other] < p.firstWritten[field] })
-		if other, differs := p.payeeIn(field).findContradicted(procedure.Map(earlier, p.payeeIn)); differs {
+		earlier := slicex.Filter(p.proc.Payees, func(other string) bool { return p.firstWritten[other] < p.firstWritten[field] })
+		if other, differs := p.payeeIn(field).findContradicted(slicex.Map(earlier, p.payeeIn)); differs {
 			found.Doubt(CodeNewPayee, "", "「%s」与先前填的「%s」不一致，没有经过别人批准", p.titleOf(field), other.title)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Trail is what the events of a case say about its money.
@@ -126,7 +127,7 @@ func (t *Trail) followChild(e procedure.Event, child procedure.Child) {
 
 // Approvers returns who has approved the money. A linked case is among them as the zero Actor.
 func (t *Trail) Approvers() []procedure.Actor {
-	return procedure.FilterMap(t.Approvals, func(a Approval) (procedure.Actor, bool) { return a.Actor, a.coversMoney })
+	return slicex.FilterMap(t.Approvals, func(a Approval) (procedure.Actor, bool) { return a.Actor, a.coversMoney })
 }
 
 func (t *Trail) currentAmounts() map[string]int64 {
@@ -272,8 +273,8 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	a.Amounts = t.currentAmounts()
 	maps.DeleteFunc(a.Amounts, func(field string, _ int64) bool { return !covers(field) })
 	a.signed = maps.Clone(a.Amounts)
-	a.payees = procedure.Filter(t.proc.Payees, func(field string) bool { return t.form.has(field) && covers(field) && !sets(field) })
-	entered := procedure.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
+	a.payees = slicex.Filter(t.proc.Payees, func(field string) bool { return t.form.has(field) && covers(field) && !sets(field) })
+	entered := slicex.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
 	a.coversMoney = slices.ContainsFunc(entered, covers) || len(entered) == 0 && !IsSamePerson(t.filer, a.Actor)
 	for field := range a.Amounts {
 		if sets(field) {

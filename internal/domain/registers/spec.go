@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 )
 
 // The limits of one file.
@@ -150,7 +151,7 @@ func ignoredColumn(head string, t procedure.FieldType, unit string) table.Column
 func (r Register) tableColumn(of procedure.Column) table.Column {
 	f := r.Definition.Field(of.Field)
 	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
-	titles := procedure.Map(f.Choices, func(choice flow.Choice) string { return choice.Title })
+	titles := slicex.Map(f.Choices, func(choice flow.Choice) string { return choice.Title })
 	switch {
 	case r.isKeyField(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
 		c.Kind, c.Also = table.Document, documentHeads
@@ -190,7 +191,7 @@ func wordColumn(c table.Column, list []string) table.Column {
 
 // findWord returns the word of list that equals text apart from width, case and spaces, or "".
 func findWord(list []string, text string) string {
-	return procedure.First(list, func(word string) bool { return foldText(word) == foldText(text) })
+	return slicex.First(list, func(word string) bool { return foldText(word) == foldText(text) })
 }
 
 // foldText normalizes width, case and spaces, as the table reader does before it calls table.Column.Means.
@@ -200,7 +201,7 @@ func foldText(text string) string {
 
 // dropListNames returns the units' names for a drop-down list, or nil if together they exceed 250 characters (a list holds 255).
 func dropListNames(units []record.Unit) (names []string) {
-	names = procedure.Map(units, func(u record.Unit) string { return u.Name })
+	names = slicex.Map(units, func(u record.Unit) string { return u.Name })
 	if len([]rune(strings.Join(names, ","))) > 250 {
 		return nil
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -144,7 +144,7 @@ func (h Homes) compareStairs() {
 	if !slices.ContainsFunc(h.All, func(d *Home) bool { return d.Stair != "" }) {
 		return
 	}
-	lacking := procedure.Filter(h.All, func(d *Home) bool { return d.Stair == "" })
+	lacking := slicex.Filter(h.All, func(d *Home) bool { return d.Stair == "" })
 	if len(lacking) == 0 {
 		return
 	}

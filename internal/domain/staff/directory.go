@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -153,7 +154,7 @@ func mergeByAccount(listed []Listed) (people []*entry) {
 
 // findMissingAccounts lists the enabled users whom the administrator governs and whose workplace account is closed or absent from people.
 func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
-	closed := procedure.Index(people, func(e *entry) (string, bool) { return strings.ToLower(e.Account), e.Closed })
+	closed := slicex.Index(people, func(e *entry) (string, bool) { return strings.ToLower(e.Account), e.Closed })
 	notes := []DirectoryNote{}
 	for _, account := range slices.Sorted(maps.Keys(d.loginByAccount)) {
 		u := d.known.Users[d.loginByAccount[account]]

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // levelName returns the word that tells a post at a level from the same title at another: 街道 in 街道副主任.
@@ -29,7 +30,7 @@ func fitsLevel(c record.CustomPost, unit procedure.Level) bool {
 
 // withLevel returns c with a level, and with a role that is named after title and that none of the others has in unit.
 func withLevel(c record.CustomPost, level procedure.Level, title string, unit record.Unit, others []record.CustomPost) record.CustomPost {
-	taken := procedure.FilterMap(others, func(o record.CustomPost) (procedure.Role, bool) { return o.Role, o.AppliesTo(unit) })
+	taken := slicex.FilterMap(others, func(o record.CustomPost) (procedure.Role, bool) { return o.Role, o.AppliesTo(unit) })
 	c.Level, c.Role = level, procedure.OwnRole(level, cmp.Or(title, c.Title), taken)
 	return c
 }

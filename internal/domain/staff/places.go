@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -100,7 +101,7 @@ func (r *reader) splitPath(c table.Cell) []string {
 	if len(r.unitsNamed(c.Text)) > 0 || !isPath {
 		parts = []string{c.Text}
 	}
-	return procedure.FlatMap(parts, r.splitJoinedNames)
+	return slicex.FlatMap(parts, r.splitJoinedNames)
 }
 
 // splitJoinedNames separates a district, a street and a community from the name that they are written in front of.

@@ -4,6 +4,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // isOutdated reports whether a row would give somebody the post p in a community again, only because the table is older than its
@@ -15,7 +16,7 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 	if row.unit.Level != procedure.Community || ended == "" || beginsLater {
 		return false
 	}
-	successors := procedure.Filter(r.before.Ranks(), func(o record.Post) bool {
+	successors := slicex.Filter(r.before.Ranks(), func(o record.Post) bool {
 		return appointmentOf(o).unitPost == appointmentOf(p).unitPost && o.From >= ended
 	})
 	if extendsTerm := p.To != "" && len(successors) == 0; extendsTerm {

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/internal/domain/table"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // MaxBytes is the maximum size of a file.
@@ -103,7 +104,7 @@ const maxDropList = 255
 
 // Template returns the empty staff .xlsx. Its list of posts offers CustomDuties, and as many of the custom titles as fit in maxDropList.
 func Template(custom ...string) ([]byte, error) {
-	roles := procedure.Map(CustomDuties(), procedure.Role.Title)
+	roles := slicex.Map(CustomDuties(), procedure.Role.Title)
 	for _, title := range custom {
 		if longer := append(roles, title); len(utf16.Encode([]rune(strings.Join(longer, ",")))) <= maxDropList {
 			roles = longer

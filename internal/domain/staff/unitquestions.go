@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -172,7 +173,7 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 // askForDistrict asks to which of several districts the new units belong whose district the table does not name.
 func (r *reader) askForDistrict(districts []record.Unit) record.Unit {
 	q := table.Question{Column: r.table.Head(unitParent), About: "district", Text: "表里的新单位属于哪个区？"}
-	q.Choices = procedure.Map(districts, func(u record.Unit) table.Choice { return table.Choice{Value: u.Code, Label: u.Name} })
+	q.Choices = slicex.Map(districts, func(u record.Unit) table.Choice { return table.Choice{Value: u.Code, Label: u.Name} })
 	code, _ := r.table.Ask(q)
 	return r.known.Units[code]
 }
@@ -190,7 +191,7 @@ func (r *reader) askWhichNamesake(row *placedRow, namesakes []record.Unit, above
 	}
 	q := table.Question{About: "namesake\n" + row.Sheet + "\n" + row.name + "\n" + row.Text(personName),
 		Text: fmt.Sprintf("有 %d 个单位叫「%s」。%s写的是哪一个？", len(namesakes), row.name, row.At())}
-	q.Choices = procedure.Map(namesakes, func(u record.Unit) table.Choice { return table.Choice{Value: u.Code, Label: describe(u)} })
+	q.Choices = slicex.Map(namesakes, func(u record.Unit) table.Choice { return table.Choice{Value: u.Code, Label: describe(u)} })
 	if chosen := r.askAboutUnit([]*placedRow{row}, q); chosen != "" {
 		return r.known.Units[chosen]
 	}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // block is one table within a sheet. Most sheets have one; others have several below each other, or two halves side by side.
@@ -130,7 +130,7 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 	for rows := s.rows; best >= 0 && len(all) < maxBlocks; {
 		first, last := f.names.headingRows(rows, best)
 		b := &block{sheet: s.name, label: s.name, stacked: len(all) > 0, above: rows[:first], headRows: rows[first : last+1], lines: rows[last+1:]}
-		cells := procedure.Map(b.headRows, func(l line) []Cell { return l.cells })
+		cells := slicex.Map(b.headRows, func(l line) []Cell { return l.cells })
 		b.heads = headingsOf(cells...)
 		best = slices.IndexFunc(b.lines, func(l line) bool { return f.beginsTable(b, l) })
 		if best >= 0 {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/pattern"
 )
 
@@ -190,7 +190,7 @@ func (b *block) rowColours() map[int]string {
 
 // countValues returns how many records have a cell of their own in the sheet's column at.
 func (b *block) countValues(at int) int {
-	return procedure.Count(b.records, func(r record) bool { return hasOwnValue(cellAt(r.cells, at)) })
+	return slicex.Count(b.records, func(r record) bool { return hasOwnValue(cellAt(r.cells, at)) })
 }
 
 // askColours asks about the rows of each colour if the file has a legend. Without one it marks a few coloured rows as doubtful, and

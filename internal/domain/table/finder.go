@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // finder looks for the table in the sheets of a file.
@@ -183,7 +183,7 @@ func (f *finder) assumeAboutBlock(b *block, lacking []int) string {
 
 // joinHeadings returns the headings of the given columns of the Spec, separated by 、.
 func (f *finder) joinHeadings(columns []int) string {
-	return strings.Join(procedure.Map(columns, f.Head), "、")
+	return strings.Join(slicex.Map(columns, f.Head), "、")
 }
 
 // dropRepeatedSheets returns all without the blocks of which at least half the rows repeat earlier blocks, such as a full list beside

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -71,7 +71,7 @@ func (f *finder) wantsHeadedPeople(b *block, names []int) bool {
 		return false
 	}
 
-	heads := strings.Join(procedure.Map(names, b.title), "”“")
+	heads := strings.Join(slicex.Map(names, b.title), "”“")
 	q := Question{
 		Column:  subject.Head,
 		About:   "headed\n" + b.headingsKey(),

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 const (
@@ -293,7 +293,7 @@ func appendSpace(to []byte, space byte) []byte {
 }
 
 func htmlAttribute(t html.Token, name string) string {
-	return procedure.First(t.Attr, func(a html.Attribute) bool { return a.Key == name }).Val
+	return slicex.First(t.Attr, func(a html.Attribute) bool { return a.Key == name }).Val
 }
 
 func hasAttribute(t html.Token, name string) bool {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // It measures the allocations of the process, so it does not run in parallel.
@@ -54,7 +54,7 @@ func homesFile(t *testing.T, name string, count int) []byte {
 	}
 	var rows [][]any
 	for line := range strings.SplitSeq(text, "\n") {
-		rows = append(rows, procedure.Map(strings.Split(line, ","), func(cell string) any { return cell }))
+		rows = append(rows, slicex.Map(strings.Split(line, ","), func(cell string) any { return cell }))
 	}
 	content, err := table.Workbook("清册", []table.Sheet{{Name: "清册", Heads: rows[0], Rows: rows[1:]}})
 	require.NoError(t, err)

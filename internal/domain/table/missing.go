@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -287,7 +287,7 @@ func (f *finder) suggestedWord(b *block, c Column) string {
 
 // readTitles returns what read makes of each title of b, and of the name of its sheet.
 func (b *block) readTitles(read func(title string) string) []string {
-	return procedure.Map(append(b.titles(), b.sheet), func(title string) string { return read(bareTitle(title)) })
+	return slicex.Map(append(b.titles(), b.sheet), func(title string) string { return read(bareTitle(title)) })
 }
 
 // onlyWord returns the word that words has, if it has only one besides "".
@@ -368,7 +368,7 @@ func (f *finder) substituteChoices(b *block, c Column, fits func(*contents, Colu
 		return nil
 	}
 	found := b.columnChoices(b.unused, func(of *contents) bool { return fits(of, f.spec.Columns[other]) })
-	return procedure.Map(found, func(choice Choice) Choice {
+	return slicex.Map(found, func(choice Choice) Choice {
 		return Choice{Value: bySubstitute + strings.TrimPrefix(choice.Value, byHeading), Label: "按地址编，" + f.Head(other) + choice.Label}
 	})
 }

@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -51,7 +51,7 @@ func (f *finder) findMoneyUnits(b *block) {
 
 // findStatedMoneyUnit returns the unit (元, 千元, 万元) in b's sheet name, titles or footnotes, or "". Among several, the user chooses.
 func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
-	data := procedure.Index(b.records, func(r record) (int, bool) { return r.number, true })
+	data := slicex.Index(b.records, func(r record) (int, bool) { return r.number, true })
 	var units []string
 	if m := headingUnit.FindString(foldHeading(b.sheet)); len(m) > len("元") {
 		units = append(units, m)

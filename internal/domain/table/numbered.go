@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 var (
@@ -103,7 +103,7 @@ var namedPart = regexp.MustCompile(`([0-9]+)(号楼|[栋幢楼#层]|单元)`)
 // it returns all.
 func (t *Table) rowsOfNamedParts(note string, rows []*Row) []*Row {
 	parts := namedPart.FindAllStringSubmatch(plainPlace(foldWidth(note)), maxListed)
-	found := procedure.Filter(rows, func(row *Row) bool {
+	found := slicex.Filter(rows, func(row *Row) bool {
 		return slices.ContainsFunc(parts, func(part []string) bool { return t.liesIn(row, part[1], part[2]) })
 	})
 

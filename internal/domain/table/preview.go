@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Grid is the file as the user sees and edits it before the import. Each change is sent back as an answer, under an ID of the Grid.
@@ -72,7 +72,7 @@ const (
 // grid returns the file for the user to edit.
 func (t *Table) grid() Grid {
 	g := Grid{ResultHead: cmp.Or(t.spec.ResultHead, "导入结果"), Sheets: []GridSheet{}}
-	g.Meanings = procedure.Map(t.spec.Columns, func(c Column) string { return c.Head })
+	g.Meanings = slicex.Map(t.spec.Columns, func(c Column) string { return c.Head })
 	rows := map[*block][]*Row{}
 	for _, row := range t.all {
 		rows[row.block] = append(rows[row.block], row)
@@ -112,7 +112,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 			continue
 		}
 		v := GridRow{ID: b.rowID(r.line), Row: r.number, State: stateUnread}
-		v.Cells = procedure.Map(shown, func(at int) string { return gridCell(cellAt(r.cells, at).Text) })
+		v.Cells = slicex.Map(shown, func(at int) string { return gridCell(cellAt(r.cells, at).Text) })
 		for _, i := range added {
 			v.Cells = append(v.Cells, gridCell(t.answerOn(b, r.line, ":"+addedColumn+t.Head(i))))
 		}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Question asks the user to resolve an ambiguity in the file. Unless it has a Default or is Optional, nothing is
@@ -188,7 +188,7 @@ func (q Question) NeedsAnswer() bool { return q.Answer == "" && !q.Optional }
 
 // CountUnanswered returns how many questions need an answer before the import.
 func CountUnanswered(questions []Question) int {
-	return procedure.Count(questions, Question.NeedsAnswer)
+	return slicex.Count(questions, Question.NeedsAnswer)
 }
 
 // Memory stores what each unit has said about the columns of its spreadsheets: see Summary.Remembered.

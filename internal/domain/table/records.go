@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/pattern"
 )
 
@@ -331,5 +331,5 @@ func repeatsLine(lines []line, l line) bool {
 
 // countFilled counts a line's cells that have text, without copies from merged ranges.
 func countFilled(l line) int {
-	return procedure.Count(l.cells, func(c Cell) bool { return c.Text != "" && !c.Joined })
+	return slicex.Count(l.cells, func(c Cell) bool { return c.Text != "" && !c.Joined })
 }

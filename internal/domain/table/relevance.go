@@ -6,7 +6,7 @@ import (
 	"sync"
 	"unicode"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Most unused columns only describe their rows. The functions here find the headings and values that speak of whether a row counts.
@@ -47,7 +47,7 @@ func (s Spec) relevantClauses(text string) string {
 
 // isPlainAlarm reports whether a text says little besides its alarming word: 已过户, 不予保留.
 func isPlainAlarm(text string) bool {
-	return procedure.Count([]rune(alarmingText.ReplaceAllString(text, "")), isHan) <= 2
+	return slicex.Count([]rune(alarmingText.ReplaceAllString(text, "")), isHan) <= 2
 }
 
 // statesFact reports whether a text has an alarming word that cannot be an opinion, as a refusal or a call to cancel can.
@@ -68,7 +68,7 @@ func (s Spec) isDeathInHousehold(text string) bool {
 	}
 	who, _, _ := strings.Cut(text[:at[0]], "已")
 	namesHead := affirmingText.MatchString(who) || slices.ContainsFunc(subject.Also, func(head string) bool { return strings.Contains(who, head) })
-	return procedure.Count([]rune(who), isHan) > 1 && !namesHead && !strings.ContainsAny(who, "年月因")
+	return slicex.Count([]rune(who), isHan) > 1 && !namesHead && !strings.ContainsAny(who, "年月因")
 }
 
 // askAlarmingValues asks about each value of c, a column of b, that plainly says that its row does not count. A longer remark that
@@ -122,8 +122,8 @@ func (s Spec) onlyWishesToMove(c *contents, text string) bool {
 		return wishText.MatchString(clause[:at[0]]) || thingText.MatchString(clause) || isInColumnOfWishes
 	}
 
-	clauses := procedure.Filter(strings.FieldsFunc(text, unicode.IsPunct), s.speaksAgainstRow)
-	return len(clauses) > 0 && procedure.Count(clauses, isWish) == len(clauses)
+	clauses := slicex.Filter(strings.FieldsFunc(text, unicode.IsPunct), s.speaksAgainstRow)
+	return len(clauses) > 0 && slicex.Count(clauses, isWish) == len(clauses)
 }
 
 // askCountingValues asks about each undecided value of c that speaks of a departure, and marks the rows of the others that speak of

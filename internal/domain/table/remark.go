@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -336,7 +336,7 @@ func (f *finder) noteMentions(s *sheet) {
 	most := len(f.sheetNotes) + 20 // one sheet must leave room for the notes of the next
 	for _, l := range s.rows {
 		if len(f.sheetNotes) < most && (countFilled(l) == 1 || strings.ContainsAny(lineText(l), "，。；")) {
-			texts := procedure.Map(new(block).ownCells(l, true), func(c placedCell) string { return removeSpaces(c.Text) })
+			texts := slicex.Map(new(block).ownCells(l, true), func(c placedCell) string { return removeSpaces(c.Text) })
 			f.sheetNotes = append(f.sheetNotes, strings.Join(texts, " "))
 		}
 		if text := s.name + "：" + lineText(l); isAlarming(text) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Row is one row of the table. It has one Cell for each column of the Spec.
@@ -236,7 +236,7 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 
 // joinReasons returns all reasons why a row is rejected as one text, each with its column's heading.
 func (t *Table) joinReasons(row *Row) string {
-	return strings.Join(procedure.Map(row.cellErrors, t.explain), "；")
+	return strings.Join(slicex.Map(row.cellErrors, t.explain), "；")
 }
 
 // explain returns an error or a doubt after the heading of its column.

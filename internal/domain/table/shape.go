@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -118,5 +118,5 @@ func isMark(text, marks string) bool {
 
 // countRows returns how many rows have one of values.
 func (c *contents) countRows(values []string) int {
-	return procedure.Sum(values, func(v string) int { return c.count[v] })
+	return slicex.Sum(values, func(v string) int { return c.count[v] })
 }

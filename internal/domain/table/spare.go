@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // takeSpareSheet returns the blocks to read of the nth sheet, which has no known headings while another has. It is read
@@ -24,7 +24,7 @@ func (f *finder) takeSpareSheet(s *sheet, n int) []*block {
 			return f.findSpareBlocks(s, n)
 		}
 		if b.isTabular() || len(b.records) > coverLines {
-			f.UnreadText += strings.Join(procedure.Map(s.rows, lineText), "\n")
+			f.UnreadText += strings.Join(slicex.Map(s.rows, lineText), "\n")
 		}
 	}
 	f.unread = append(f.unread, blocks...)

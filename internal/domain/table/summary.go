@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -168,7 +168,7 @@ func (c Column) display(cell Cell) string {
 		return Shorten(strings.Join(strings.Fields(cell.Text), " "))
 	}
 	numbers, _ := identity.ReadNumbers(cell.Text)
-	return strings.Join(procedure.Map(numbers, identity.Number.Shown), entrySeparator)
+	return strings.Join(slicex.Map(numbers, identity.Number.Shown), entrySeparator)
 }
 
 // reasonHead is the heading by which a file of corrections is recognised.

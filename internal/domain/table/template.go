@@ -6,7 +6,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Guide describes one column of a template.
@@ -46,7 +46,7 @@ func Template(spec Spec, format string) ([]byte, error) {
 }
 
 func templateCSV(guides []Guide) ([]byte, error) {
-	heads := procedure.Map(guides, func(g Guide) string { return g.Head })
+	heads := slicex.Map(guides, func(g Guide) string { return g.Head })
 	var out bytes.Buffer
 	out.WriteString("\uFEFF") // by it Excel knows UTF-8
 	w := csv.NewWriter(&out)

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/unicode"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Hard limits of XML and HTML. No real table exceeds them.
@@ -140,7 +140,7 @@ func isWithin(open []string, names ...string) bool {
 }
 
 func attribute(t xml.StartElement, name string) string {
-	return procedure.First(t.Attr, func(a xml.Attr) bool { return a.Name.Local == name }).Value
+	return slicex.First(t.Attr, func(a xml.Attr) bool { return a.Name.Local == name }).Value
 }
 
 // intAttribute returns the value of a numeric attribute, or 0.

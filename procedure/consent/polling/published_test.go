@@ -9,12 +9,13 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestTheNoticesOfAVoteGiveItsDaysAndItsEnclosures(t *testing.T) {
 	t.Parallel()
 	frozen := calendar.Date{Year: 2026, Month: 11, Day: 2}
-	events := procedure.Map([]procedure.Posted{
+	events := slicex.Map([]procedure.Posted{
 		{What: NoticeFrozen, From: frozen.Start()},
 		{What: "vote", From: frozen.AddDays(1).Start()},
 		{What: NoticeProvisional, Objections: "2026-12-21"},
@@ -37,7 +38,7 @@ func TestTheNoticesOfAVoteGiveItsDaysAndItsEnclosures(t *testing.T) {
 
 func TestTheDecisionOfAMeetingIsFoundWithoutItsCode(t *testing.T) {
 	t.Parallel()
-	events := procedure.Map([]procedure.Posted{
+	events := slicex.Map([]procedure.Posted{
 		{Title: "车棚改建：居民会议决定公告", Text: "通过"},
 		{Title: "车棚改建：决算公告", Text: "决算"},
 	}, func(n procedure.Posted) procedure.Event {

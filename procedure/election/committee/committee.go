@@ -15,6 +15,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -55,7 +56,7 @@ func (c Committee) Size() (n int64) {
 
 // Find returns the member with a name, ignoring spaces, and reports whether there is one.
 func (c Committee) Find(name string) (election.Member, bool) {
-	return procedure.Find(c.Members, func(m election.Member) bool { return identity.SameName(m.Name, name) })
+	return slicex.Find(c.Members, func(m election.Member) bool { return identity.SameName(m.Name, name) })
 }
 
 // CountWithout returns the number of members other than the named ones.
@@ -70,7 +71,7 @@ func (c Committee) CountWithout(names ...string) (n int64) {
 
 // Names returns the members' names: 甲、乙.
 func (c Committee) Names() string {
-	return strings.Join(procedure.Map(c.Members, func(m election.Member) string { return m.Name }), "、")
+	return strings.Join(slicex.Map(c.Members, func(m election.Member) string { return m.Name }), "、")
 }
 
 // Open returns the number of vacant seats of an office.

@@ -6,6 +6,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -24,7 +25,7 @@ type State struct {
 // Fold computes the state from the events of a case.
 func Fold(events []procedure.Event) (s State, err error) {
 	err = s.History.Fold(events, s.applyEvent)
-	s.Valid = procedure.Filter(s.Standing(), func(c electing.Count) bool {
+	s.Valid = slicex.Filter(s.Standing(), func(c electing.Count) bool {
 		return c.Tally != nil && c.Tally.Result.State == rules.ElectionValid
 	})
 	return s, err

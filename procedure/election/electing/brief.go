@@ -8,13 +8,14 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
 // Brief returns the result of the counts that stand, with the votes that a recount has changed. It is empty before the first count.
 func (s State) Brief(mode rules.ElectionMode) procedure.Brief {
 	standing := slices.DeleteFunc(s.Standing(), func(c Count) bool { return c.Tally == nil })
-	b := BriefOfTallies(procedure.Map(standing, func(c Count) Tally { return *c.Tally }), mode)
+	b := BriefOfTallies(slicex.Map(standing, func(c Count) Tally { return *c.Tally }), mode)
 	for _, c := range standing {
 		b.AddTable(s.listRecountedVotes(c))
 	}
@@ -132,7 +133,7 @@ func isRecall(t Tally) bool {
 
 // describeResult returns the result of a ballot in one line. winners counts those of earlier ballots too.
 func describeResult(t Tally, winners int) string {
-	open := procedure.Sum(t.Result.Offices, func(o rules.OfficeResult) int64 { return o.Open })
+	open := slicex.Sum(t.Result.Offices, func(o rules.OfficeResult) int64 { return o.Open })
 	switch {
 	case t.Result.State == rules.ElectionVoid:
 		return "收回的选票多于发出的，这次投票无效"

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -117,6 +118,6 @@ const LawCommittee = "城市居民委员会组织法（2025年修订）"
 
 // FormatSeats lists the seats of the contests by office: 主任 1 人、委员 4 人.
 func FormatSeats(contests []rules.Contest) string {
-	seats := procedure.Map(contests, func(c rules.Contest) string { return fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats) })
+	seats := slicex.Map(contests, func(c rules.Contest) string { return fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats) })
 	return strings.Join(seats, "、")
 }

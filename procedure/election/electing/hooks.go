@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -73,7 +74,7 @@ func (h Hooks) MarkStruck(ctx context.Context, number string, form []byte, stati
 		return nil
 	}
 	boxes, err := h.MobileBoxes(ctx, number, form)
-	struck := procedure.Index(boxes, func(box Station) (string, int64) { return box.Name, box.Struck })
+	struck := slicex.Index(boxes, func(box Station) (string, int64) { return box.Name, box.Struck })
 	for i, s := range stations {
 		stations[i].Struck = struck[s.Name]
 	}

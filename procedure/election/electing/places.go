@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -28,7 +28,7 @@ func (p Place) Names(voter RollLine) bool {
 
 // MobileBoxOf returns the name of the mobile box that names a voter, or "".
 func MobileBoxOf(places []Place, voter RollLine) string {
-	return procedure.First(places, func(p Place) bool { return p.Names(voter) }).Name
+	return slicex.First(places, func(p Place) bool { return p.Names(voter) }).Name
 }
 
 // ListServing returns the names of the places at which a voter collects a ballot paper without a confirmation. A named
@@ -37,7 +37,7 @@ func ListServing(places []Place, voter RollLine) []string {
 	if box := MobileBoxOf(places, voter); box != "" {
 		return []string{box}
 	}
-	return procedure.FilterMap(places, func(p Place) (string, bool) {
+	return slicex.FilterMap(places, func(p Place) (string, bool) {
 		return p.Name, len(p.Voters) == 0 && IsServedAt(places, voter.Group, p.Name)
 	})
 }

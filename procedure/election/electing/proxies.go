@@ -3,7 +3,7 @@ package electing
 import (
 	"fmt"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -17,7 +17,7 @@ func (p Proxy) hasLapsed(mode rules.ElectionMode, isStruck StruckTest) bool {
 
 // StandingProxies returns the proxies that have not lapsed.
 func StandingProxies(all []Proxy, mode rules.ElectionMode, isStruck StruckTest) []Proxy {
-	return procedure.Filter(all, func(p Proxy) bool { return !p.hasLapsed(mode, isStruck) })
+	return slicex.Filter(all, func(p Proxy) bool { return !p.hasLapsed(mode, isStruck) })
 }
 
 // WarnOfProxies says what striking people off means for the proxies that name them. It returns "" if none does.
@@ -40,5 +40,5 @@ func WarnOfProxies(all []Proxy, mode rules.ElectionMode, isStruck StruckTest) (t
 
 // ListProxyNames returns the names of the voters and the agents.
 func ListProxyNames(all []Proxy) []string {
-	return procedure.FlatMap(all, func(p Proxy) []string { return []string{p.Voter, p.Agent} })
+	return slicex.FlatMap(all, func(p Proxy) []string { return []string{p.Voter, p.Agent} })
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -166,7 +167,7 @@ func (r Ruling) ChangesResult() bool {
 
 // describeCorrections says in Chinese what the ruling has corrected in a filed result.
 func (r Ruling) describeCorrections() string {
-	said := procedure.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "没有当选" })
+	said := slicex.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "没有当选" })
 	if r.Voters > 0 {
 		said = append(said, fmt.Sprintf("名单人数是 %d 人", r.Voters))
 	}
@@ -239,7 +240,7 @@ func (rs Rulings) Reseat(result rules.ElectionResult) rules.ElectionResult {
 		result.Seated[i].Name = rs.TrueWinner(s.Name)
 	}
 	for i, o := range result.Offices {
-		result.Offices[i].Elected = procedure.Map(o.Elected, rs.TrueWinner)
+		result.Offices[i].Elected = slicex.Map(o.Elected, rs.TrueWinner)
 	}
 	return result
 }

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/party"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -31,7 +32,7 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 	switch {
 	case sitting.Known() || len(sitting.Members) > 0: // a by-election lists all members too
 		seatOf := func(m election.Member) rules.Seated { return rules.Seated{Name: m.Name, Office: m.Office} }
-		offices = append(offices, electing.DirectorOffice(procedure.Map(sitting.Members, seatOf)))
+		offices = append(offices, electing.DirectorOffice(slicex.Map(sitting.Members, seatOf)))
 	case len(sitting.Former) > 0:
 		offices = append(offices, electing.Office{Role: procedure.CommunityDirector, Former: sitting.Former})
 	}

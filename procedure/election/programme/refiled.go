@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // findLastAttempt returns the election that was filed in place of one that was given up, or else that election itself.
@@ -24,7 +25,7 @@ func findLastAttempt(ctx context.Context, cases procedure.Cases, attempt procedu
 	if err != nil || own < 0 {
 		return attempt, err
 	}
-	closing, isClosed := procedure.Find(programme, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed })
+	closing, isClosed := slicex.Find(programme, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed })
 	for _, later := range all[own+1:] {
 		if !isGivenUp(attempt) || electing.ElectingCommunity(later.Form, later.Unit) != community {
 			continue

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -82,7 +83,7 @@ func (f Form) knownVoters(mode rules.ElectionMode, rolls committee.Rolls) (voter
 
 // describePeople lists the members with their offices: 委员张三、副主任李四.
 func (f Form) describePeople() string {
-	return strings.Join(procedure.Map(f.People, func(p Person) string { return p.Office.Label() + p.Name }), "、")
+	return strings.Join(slicex.Map(f.People, func(p Person) string { return p.Office.Label() + p.Name }), "、")
 }
 
 // readElection parses a recall's form and returns the terms of its ballot and its polling stations.

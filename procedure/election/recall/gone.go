@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // Merged is there only when the community is merged into another while the recall runs.
@@ -57,7 +58,7 @@ func (i intake) listLeavers(ctx context.Context, number string) (leavers []strin
 		return nil, false, err
 	}
 	departed, err := committee.ListDeparted(ctx, i, f.Community, first[0].At)
-	leavers = procedure.Filter(f.memberNames(), func(name string) bool { return electing.HasName(departed, name) })
+	leavers = slicex.Filter(f.memberNames(), func(name string) bool { return electing.HasName(departed, name) })
 	return leavers, len(leavers) == len(f.People), err
 }
 

@@ -4,6 +4,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -20,7 +21,7 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 	r = electing.Record{Community: f.Community, Subject: "居民委员会成员罢免", Figures: s.Pinned.Figures, Day: f.Day, Hours: f.Hours,
 		Places: election.PlacesOf(f.Stations), Counts: s.Confirmed(Call.Name, Again.Name),
 		Arranged: s.Fact(Call.Name, procedure.Submit, "公布投票的日期以后")}
-	r.People = procedure.Map(f.People, func(p Person) electing.Person { return electing.Person{Name: p.Name, Office: p.Office} })
+	r.People = slicex.Map(f.People, func(p Person) electing.Person { return electing.Person{Name: p.Name, Office: p.Office} })
 	switch n := len(r.Counts); {
 	case n == 0:
 		r.Coming = electing.Coming{Fact: r.Arranged, Day: f.Day}

@@ -4,6 +4,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -29,7 +30,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 			continue
 		}
 		v := Vote{On: c.VotedOn(), State: c.Tally.Result.State}
-		v.Recalled = procedure.FlatMap(c.Tally.Result.Offices, func(o rules.OfficeResult) []string { return o.Elected })
+		v.Recalled = slicex.FlatMap(c.Tally.Result.Offices, func(o rules.OfficeResult) []string { return o.Elected })
 		s.Votes = append(s.Votes, v)
 	}
 	return s, err

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -15,7 +16,7 @@ func shownFields(p procedure.Procedure) map[string][]string {
 	if p.Kind == electing.Complaint {
 		points = append(points, "by", "received", "accused", "ballot", "appeals")
 	}
-	return procedure.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, points })
+	return slicex.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, points })
 }
 
 // brief returns the announced result of the election that is ruled on, which is public.

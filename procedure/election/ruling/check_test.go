@@ -14,6 +14,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -168,7 +169,7 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-		texts := procedure.Map(facts.Notices(tc.stage.Name, tc.answer, r.figures()), func(n procedure.Posted) string {
+		texts := slicex.Map(facts.Notices(tc.stage.Name, tc.answer, r.figures()), func(n procedure.Posted) string {
 			return n.Signed + " " + n.Title + " " + n.Text
 		})
 		assert.Regexp(t, tc.want, strings.Join(texts, " "))

@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -131,7 +132,7 @@ func (f Facts) Finding() string {
 	case electing.Whole:
 		return "整个选举无效"
 	case electing.Offices:
-		labels := procedure.Map(f.Offices, rules.Office.Label)
+		labels := slicex.Map(f.Offices, rules.Office.Label)
 		return strings.Join(labels, "、") + "的选举无效"
 	}
 	return "部分人员当选无效"

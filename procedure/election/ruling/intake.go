@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 type intake struct {
@@ -161,7 +162,7 @@ func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, err
 	if err != nil {
 		return nil, err
 	}
-	named := procedure.Filter(held.Asked.Parties(), func(p procedure.Party) bool { return p.Kind == election.Candidate })
+	named := slicex.Filter(held.Asked.Parties(), func(p procedure.Party) bool { return p.Kind == election.Candidate })
 	for _, m := range held.Winners {
 		named = append(named, procedure.Party{Kind: election.Candidate, Name: m.Name, Why: "在这次选举中当选"})
 	}

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 func TestPostponement_GoesBeyondTheTermAndGivesRunningElectionsALaterDay(t *testing.T) {
@@ -42,7 +43,7 @@ func TestPostponement_GoesBeyondTheTermAndGivesRunningElectionsALaterDay(t *test
 	f.PartyDay = f.Until
 	moves, err := PostponementHooks(r).Moves(t.Context(), "YQ-1", r.marshal(f))
 	require.NoError(t, err)
-	assert.Equal(t, []string{"DJ-1 2026-12-01", "XJ-1 2026-11-23"}, procedure.Map(moves, func(m electing.Move) string { return m.Case + " " + m.Day.String() }))
+	assert.Equal(t, []string{"DJ-1 2026-12-01", "XJ-1 2026-11-23"}, slicex.Map(moves, func(m electing.Move) string { return m.Case + " " + m.Day.String() }))
 	r.file("YQ-1", electing.Postponement, f)
 	r.expect(in, byStreet, f, "block postponement.pending YQ-1")
 }

@@ -14,6 +14,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -129,7 +130,7 @@ func (r *records) UnitsAt(context.Context, string, procedure.Level) ([]string, e
 }
 
 func (r *records) UnitNames(_ context.Context, codes ...string) ([]string, error) {
-	return procedure.Map(codes, func(code string) string { return map[string]string{"0101": "潮声社区", "XW": "临河区"}[code] }), nil
+	return slicex.Map(codes, func(code string) string { return map[string]string{"0101": "潮声社区", "XW": "临河区"}[code] }), nil
 }
 
 func (r *records) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holder, error) {

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -127,7 +128,7 @@ func wasVotedFor(sheet rules.CountSheet, office rules.Office, name string) bool 
 // the present winners.
 func (k *checker) checkReseatedCommittee(held election.Held, everybody []string) {
 	terms, _ := held.Asked.Election(k.pack.Values()) // the rule plays no part
-	after := procedure.Map(everybody, electing.Rulings{{Reseated: k.Reseated}}.TrueWinner)
+	after := slicex.Map(everybody, electing.Rulings{{Reseated: k.Reseated}}.TrueWinner)
 	for _, pair := range terms.Relatives {
 		if electing.HasName(after, pair[0]) && electing.HasName(after, pair[1]) {
 			k.Block("ruling.reseated", "reseated", "%s和%s是近亲属，不能同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])

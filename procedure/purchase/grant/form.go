@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -117,14 +118,14 @@ func (f Form) Communities() (codes []string) {
 func (f Form) Facts(street string, places []string) Facts {
 	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities(), Places: places, Last: f.Last,
 		Expected: f.Expected, Budget: f.Budget}
-	facts.Passed = procedure.Count(f.Proposals, func(p Proposal) bool { return p.Passed })
+	facts.Passed = slicex.Count(f.Proposals, func(p Proposal) bool { return p.Passed })
 	for _, g := range f.Grants {
 		p, _ := f.findProposal(g.Name)
 		place := Ranked{Row: slices.Index(f.Proposals, p) + 1, Asked: p.Price, Fen: g.Fen, Reserve: g.Fen == 0 && g.Why == ""}
 		facts.Ranking = append(facts.Ranking, place)
 	}
 	if ranked, err := f.rankProposals(); err == nil && len(ranked) > 0 { // what cannot be ranked was not reviewed
-		facts.Scores = purchasing.Digest(procedure.Map(ranked, func(r rules.Scored) string {
+		facts.Scores = purchasing.Digest(slicex.Map(ranked, func(r rules.Scored) string {
 			p, _ := f.findProposal(r.Bidder)
 			return fmt.Sprint(slices.Index(f.Proposals, p), ":", r.TotalShown)
 		}))
@@ -150,7 +151,7 @@ func (f Facts) NextReserve(left int64, taken map[int]bool) int {
 func (p Proposal) firm() identity.Firm { return identity.Firm{Name: p.Name, Code: p.Code} }
 
 func (f Form) firms() []identity.Firm {
-	return procedure.Map(f.Proposals, Proposal.firm)
+	return slicex.Map(f.Proposals, Proposal.firm)
 }
 
 // label returns the name of a proposal's organisation, followed by its credit code if another organisation has the same name.
@@ -182,7 +183,7 @@ func (f Form) ProposalAt(place int) (Proposal, bool) {
 }
 
 func (f Form) judgeNames() []string {
-	return procedure.Map(f.Judges, func(j Judge) string { return j.Name })
+	return slicex.Map(f.Judges, func(j Judge) string { return j.Name })
 }
 
 func (f Form) scoringRules() rules.Scoring {

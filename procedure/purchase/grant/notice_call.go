@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -45,7 +46,7 @@ func (f Form) projectDatesRow() blocks.Body {
 
 // scoringLine returns the notice's row that lists the scoring criteria and pass, the lowest score that can be funded.
 func (f Form) scoringLine(pass int64) blocks.Body {
-	criteria := procedure.Map(f.Criteria, func(c purchasing.Criterion) string { return fmt.Sprintf("%s %d 分", c.Name, c.Most) })
+	criteria := slicex.Map(f.Criteria, func(c purchasing.Criterion) string { return fmt.Sprintf("%s %d 分", c.Name, c.Most) })
 	line := strings.Join(criteria, "，") + "。按评审人员的平均分从高到低排序"
 	if pass > 0 {
 		line += fmt.Sprintf("，低于 %d 分的不资助", pass)

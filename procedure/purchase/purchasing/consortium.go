@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -25,7 +26,7 @@ func BidderName(name string, members []ConsortiumMember) string {
 	if len(members) == 0 {
 		return name
 	}
-	names := procedure.Map(members, func(m ConsortiumMember) string { return m.Name })
+	names := slicex.Map(members, func(m ConsortiumMember) string { return m.Name })
 	return "联合体（" + strings.Join(names, "、") + "）"
 }
 
@@ -79,7 +80,7 @@ func Firms(bidder identity.Firm, members []ConsortiumMember) []identity.Firm {
 	if len(members) == 0 {
 		return []identity.Firm{bidder}
 	}
-	return procedure.Map(members, MemberFirm)
+	return slicex.Map(members, MemberFirm)
 }
 
 // ReserveExclusion returns why firms cannot take part in a purchase reserved for small and medium enterprises; empty if their

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -123,7 +124,7 @@ func Postings(filed []byte, h procedure.History) (all []Posting) {
 
 // ListChildren returns the numbers of a case's children of a kind.
 func ListChildren(h procedure.History, kind procedure.Kind) []string {
-	return procedure.FilterMap(h.Children, func(c procedure.ChildNews) (string, bool) {
+	return slicex.FilterMap(h.Children, func(c procedure.ChildNews) (string, bool) {
 		return c.Case, c.Kind == kind && c.Case != ""
 	})
 }

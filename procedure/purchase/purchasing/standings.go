@@ -3,7 +3,7 @@ package purchasing
 import (
 	"slices"
 
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -80,11 +80,11 @@ func (s Standings) Ranked() []Standing {
 
 // RowOf returns the row of a firm, or else that of its consortium.
 func (s Standings) RowOf(firm identity.Firm) (Standing, bool) {
-	firms := procedure.Map(s.Bidders, func(b Standing) identity.Firm { return identity.Firm{Name: b.Name, Code: b.Code} })
+	firms := slicex.Map(s.Bidders, func(b Standing) identity.Firm { return identity.Firm{Name: b.Name, Code: b.Code} })
 	if at := firm.Find(firms); len(at) == 1 {
 		return s.Bidders[at[0]], true
 	}
-	return procedure.Find(s.Bidders, func(b Standing) bool {
+	return slicex.Find(s.Bidders, func(b Standing) bool {
 		return slices.ContainsFunc(b.Members, func(m ConsortiumMember) bool { return firm.Same(MemberFirm(m)) })
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/slicex"
 )
 
 // shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages deal with one letter.
@@ -19,7 +20,7 @@ func shownFields(p procedure.Procedure) map[string][]string {
 			letter = append(letter, field)
 		}
 	}
-	return procedure.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, letter })
+	return slicex.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, letter })
 }
 
 // brief shows the tasks of a 投诉 the 质疑 that it follows: what was challenged, the answer, and whether the 投诉 is in time.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -74,7 +75,7 @@ func (i intake) proposeOnlyPurchase(ctx context.Context, who procedure.Filer) (m
 		return nil, err
 	}
 	running, err := i.Running(ctx, who.District, purchase.Kind)
-	own := procedure.FilterMap(running, func(p procedure.Filed) (string, bool) { return p.Number, i.isResponsible(p, who, merged) })
+	own := slicex.FilterMap(running, func(p procedure.Filed) (string, bool) { return p.Number, i.isResponsible(p, who, merged) })
 	if len(own) != 1 {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestTheApproverGetsTheAssessmentAsFindings(t *testing.T) {
@@ -13,7 +14,7 @@ func TestTheApproverGetsTheAssessmentAsFindings(t *testing.T) {
 	form := []byte(`{"assessment": "属于第二档。\n请注意：选定的报价比最低的高 300.00 元。"}`)
 	b, err := brief(t.Context(), procedure.Briefing{Stage: Approval.Name, Form: form})
 	require.NoError(t, err)
-	said := procedure.Map(b.Findings, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
+	said := slicex.Map(b.Findings, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
 	require.Equal(t, []string{"ok 属于第二档", "warn 选定的报价比最低的高 300.00 元"}, said)
 	require.NotContains(t, shownFields()[Approval.Name], "assessment")
 }

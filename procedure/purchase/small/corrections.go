@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -14,7 +15,7 @@ import (
 // correctionRules returns what follows when a value of a small purchase is corrected. If the tier changes, the approvals that are
 // new are asked for, and the others stand.
 func (i intake) correctionRules() procedure.CorrectionRules {
-	stages := procedure.FilterMap(Procedure().Stages, func(s procedure.Stage) (string, bool) {
+	stages := slicex.FilterMap(Procedure().Stages, func(s procedure.Stage) (string, bool) {
 		return s.Name, s.Name != Revision.Name
 	})
 	isSubmitted := func(p procedure.Progress) bool { return !p.IsStageOpen(Revision.Name) }

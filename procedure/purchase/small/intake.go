@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -200,7 +201,7 @@ func (i intake) findVoucherUse(ctx context.Context, who procedure.Filer, f Form)
 // CaseWithInvoice returns the number of the unit's other small purchase in which an invoice has been paid, or "".
 func (i intake) CaseWithInvoice(ctx context.Context, who procedure.Filer, invoice string) (string, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
-	paid := procedure.First(all, func(c purchasing.SmallCase) bool { return purchasing.IsSameInvoice(c.Invoice, invoice) })
+	paid := slicex.First(all, func(c purchasing.SmallCase) bool { return purchasing.IsSameInvoice(c.Invoice, invoice) })
 	return paid.Number, err
 }
 

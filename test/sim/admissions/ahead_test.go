@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -13,7 +14,7 @@ import (
 func stepsAhead(c *sim.Case) []string {
 	var g procedure.Graph
 	c.W.Auditor.Get("/cases/" + c.Number + "/graph").Into(&g)
-	return procedure.FilterMap(g.Steps, func(s procedure.GraphStep) (string, bool) { return s.Title, s.Mark.State == procedure.MarkAhead })
+	return slicex.FilterMap(g.Steps, func(s procedure.GraphStep) (string, bool) { return s.Title, s.Mark.State == procedure.MarkAhead })
 }
 
 func TestAhead_ALapsedEmergencyIsOnlyPaid(t *testing.T) {

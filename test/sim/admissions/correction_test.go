@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -31,7 +32,7 @@ func beginWork(c *sim.Case) *sim.Case {
 }
 
 func openTaskUnits(c *sim.Case) []string {
-	return procedure.Map(c.OpenTasks(), func(t cases.TaskView) string { return t.Holder.Unit })
+	return slicex.Map(c.OpenTasks(), func(t cases.TaskView) string { return t.Holder.Unit })
 }
 
 func admissionStory(t *testing.T, script func(w *sim.World, c *sim.Case)) {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -59,7 +60,7 @@ func (a *admissionAudit) noteScope() {
 
 // removedPayees returns the removed communities that must be asked about their money.
 func (a *admissionAudit) removedPayees() []string {
-	return procedure.Filter(a.removed, func(unit string) bool { return a.form.Fen > 0 && !slices.Contains(a.form.Communities, unit) })
+	return slicex.Filter(a.removed, func(unit string) bool { return a.form.Fen > 0 && !slices.Contains(a.form.Communities, unit) })
 }
 
 // owesLastReport reports whether a community that confirms its money now must report on work that is over.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -15,7 +16,7 @@ import (
 func requireOneMessage(t *testing.T, a *sim.Actor, words ...string) {
 	t.Helper()
 	kinds := []notify.Kind{notify.Opened, notify.Update, notify.Decided, notify.Closed, notify.Ended}
-	texts := procedure.FlatMap(kinds, func(k notify.Kind) []string { return sim.MessagesOf(a, k) })
+	texts := slicex.FlatMap(kinds, func(k notify.Kind) []string { return sim.MessagesOf(a, k) })
 	require.Len(t, texts, 1)
 	sim.RequireWords(t, texts[0], words...)
 }

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/memengine"
@@ -17,7 +18,7 @@ import (
 // orderStandard asks for the newest standard of a definition in all its running cases, from a day.
 func orderStandard(w *sim.World, kind procedure.Kind, from calendar.Date) (order definitions.MigrationView) {
 	path := "/definitions/" + string(kind) + "/migration"
-	numbers := procedure.FilterMap(w.Cases, func(c *sim.Case) (string, bool) { return c.Number, c.Case.Kind == kind })
+	numbers := slicex.FilterMap(w.Cases, func(c *sim.Case) (string, bool) { return c.Number, c.Case.Kind == kind })
 	w.Admin.Post(path, sim.Object{"version": len(w.Library().Versions[kind]), "cases": numbers, "reason": "区政府调整了标准", "from": from}).Into(&order)
 	return order
 }
@@ -45,7 +46,7 @@ func answerStandard(by *sim.Actor, kind procedure.Kind, order string, agrees boo
 }
 
 func settleArrears(by *sim.Actor, kind procedure.Kind, rows []definitions.ArrearRow) *sim.Response {
-	ids := procedure.Map(rows, func(row definitions.ArrearRow) string { return row.ID })
+	ids := slicex.Map(rows, func(row definitions.ArrearRow) string { return row.ID })
 	return by.Post("/standards/"+string(kind)+"/settlement", sim.Object{"arrears": ids, "note": "已经补发，凭证 12 号"})
 }
 

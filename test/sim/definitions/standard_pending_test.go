@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )
@@ -19,7 +20,7 @@ func raiseSubsistence(t *testing.T, w *sim.World, head *sim.Actor, kind procedur
 	})
 	answerStandard(head, kind, orderStandard(w, kind, from).ID, true).Must()
 	applyStandards(w)
-	return procedure.Map(readStandard(head, kind).Arrears, func(row definitions.ArrearRow) int64 { return row.Fen })
+	return slicex.Map(readStandard(head, kind).Arrears, func(row definitions.ArrearRow) int64 { return row.Fen })
 }
 
 func printLetters(by *sim.Actor, c *sim.Case) string {

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
@@ -65,7 +66,7 @@ func (a allowances) apply(fen int64, from calendar.Date) {
 }
 
 func (a allowances) arrears() []int64 {
-	return procedure.Map(readStandard(a.bureau, a.kind).Arrears, func(row definitions.ArrearRow) int64 { return row.Fen })
+	return slicex.Map(readStandard(a.bureau, a.kind).Arrears, func(row definitions.ArrearRow) int64 { return row.Fen })
 }
 
 func hasDuty(a *sim.Actor, title string) bool {

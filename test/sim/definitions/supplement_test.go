@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 )
@@ -71,7 +72,7 @@ func TestAPeriodPausesForASupplementAndAResidentSeesNoInternalStage(t *testing.T
 		require.Equal(t, first.AddDays(21), dueAt("decide"), "later it only pauses")
 
 		sim.SendAnswer(c, "decide", procedure.Agree, sim.Reply{}).Must()
-		steps := strings.Join(procedure.Map(follow().Steps, func(s residents.FollowedStep) string { return s.Text }), "\n")
+		steps := strings.Join(slicex.Map(follow().Steps, func(s residents.FollowedStep) string { return s.Text }), "\n")
 		require.Contains(t, steps, "已登记")
 		require.NotContains(t, steps, "同意")
 	})

@@ -8,16 +8,17 @@ import (
 
 	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
 // briefRows returns the rows of a table, each with its cells joined by spaces.
 func briefRows(table procedure.BriefTable) []string {
-	return procedure.Map(table.Rows, func(row procedure.BriefRow) string { return strings.Join(row.Cells, " ") })
+	return slicex.Map(table.Rows, func(row procedure.BriefRow) string { return strings.Join(row.Cells, " ") })
 }
 
 func findingTexts(found procedure.Findings) []string {
-	return procedure.Map(found, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
+	return slicex.Map(found, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
 }
 
 func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {

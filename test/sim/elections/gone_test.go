@@ -9,6 +9,7 @@ import (
 
 	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -124,7 +125,7 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 		due := func() []procedure.Role {
 			var posts electionapi.DuePosts
 			w.Admin.Get("/elections/posts").Must().Into(&posts)
-			return procedure.Map(posts.Items, func(p electionapi.DuePost) procedure.Role { return p.Role })
+			return slicex.Map(posts.Items, func(p electionapi.DuePost) procedure.Role { return p.Role })
 		}
 		e.untilElected()
 		require.Empty(t, due(), "the result is not on file")

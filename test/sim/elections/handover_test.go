@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -19,7 +20,7 @@ func lastDayOf(task cases.TaskView) string { return calendar.DateOf(*task.Due).A
 func (e *scriptedElection) requireHandoverDue(days ...string) {
 	e.t.Helper()
 	stages := []string{"handover", "leaders"}
-	require.Equal(e.t, days, procedure.Map(stages, func(stage string) string { return lastDayOf(e.open(stage)) }))
+	require.Equal(e.t, days, slicex.Map(stages, func(stage string) string { return lastDayOf(e.open(stage)) }))
 	require.Equal(e.t, days, e.days(stages...))
 }
 

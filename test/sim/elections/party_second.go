@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/test/sim"
 )
@@ -39,7 +40,7 @@ func (p *partyRun) refill(t *sim.Turn) {
 	open, majority := f.Seats-len(elected), f.Due/2+1
 	switch {
 	case p.W.Tape != nil && len(rest) > open && (open+1)*majority <= open*f.Present:
-		votes = procedure.Map(rest[:open+1], func(name string) partyVote { return partyVote{name, majority} })
+		votes = slicex.Map(rest[:open+1], func(name string) partyVote { return partyVote{name, majority} })
 		t.Form["refill_again"] = p.runoff(rest[:open+1], open, f.Present)
 	case len(rest) > 0 && p.W.Chance(60):
 		votes = append(votes, partyVote{sim.Pick(p.W, rest), p.W.Between(f.Due/2, f.Present)})

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -77,7 +78,7 @@ func TestParty_ThePartyOfficeDecidesInSixTasksAndEveryLetterIsPrinted(t *testing
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 
 		require.Equal(t, procedure.Completed, p.Case.Case.State)
-		steps := procedure.Map(p.Tasks, func(t cases.TaskView) string { return t.Stage + " " + string(t.Holder.Role) })
+		steps := slicex.Map(p.Tasks, func(t cases.TaskView) string { return t.Stage + " " + string(t.Holder.Role) })
 		require.ElementsMatch(t, []string{"request party.secretary", "reply street.party", "approve street.party", "meeting party.secretary",
 			"recheck street.party", "approval street.party"}, steps)
 		require.NotContains(t, p.Form(), "second")
@@ -180,7 +181,7 @@ func TestParty_AReturnedCountKeepsItsFiguresAndItsFile(t *testing.T) {
 		secretary := w.Actor(task.Holder.Unit, task.Holder.Role)
 		var page cases.CaseDetail
 		secretary.Get("/cases/" + p.Number).Into(&page)
-		kept := procedure.First(page.Tasks, func(o cases.TaskView) bool { return o.ID == task.ID }).Kept
+		kept := slicex.First(page.Tasks, func(o cases.TaskView) bool { return o.ID == task.ID }).Kept
 		require.NotNil(t, kept)
 		require.Len(t, kept.Attachments, 1)
 

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -22,7 +22,7 @@ func TestCount_WaitsOnTheDeskIfItsSheetsCameBeforeItsTask(t *testing.T) {
 		e.W.Housekeep()
 		e.W.Observe()
 		isCount := func(row cases.TaskRow) bool { return row.Task.ID == count }
-		row := procedure.First(sim.DeskTasksOf(e.organiser, e.Number), isCount)
+		row := slicex.First(sim.DeskTasksOf(e.organiser, e.Number), isCount)
 		require.NotEmpty(t, row.Task.Day, "it is reminded of")
 
 		sim.Act(e.organiser, count, sim.Object{"action": "answer", "answer": "submit", "opinion": "已核对。"}).Must()

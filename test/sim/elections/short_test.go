@@ -13,6 +13,7 @@ import (
 	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -281,7 +282,7 @@ func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *t
 		e.untilShortFinal()
 		var task cases.TaskDetail
 		e.organiser.Get("/tasks/" + e.open("final").ID).Into(&task)
-		actions := procedure.Map(task.Actions, func(a cases.ActionView) procedure.Action { return a.Action })
+		actions := slicex.Map(task.Actions, func(a cases.ActionView) procedure.Action { return a.Action })
 		require.Contains(t, actions, procedure.ActTransfer)
 		require.NotContains(t, actions, procedure.ActAddBefore)
 		require.NotContains(t, actions, procedure.ActAddAfter)

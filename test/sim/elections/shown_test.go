@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -19,14 +20,14 @@ func (e *scriptedElection) actionsOf(reader *sim.Actor) []cases.ActionView {
 // hintOf returns what a reader is told follows the first answer of a stage.
 func (e *scriptedElection) hintOf(reader *sim.Actor, stage string) string {
 	task := e.open(stage).ID
-	return procedure.First(e.actionsOf(reader), func(a cases.ActionView) bool { return a.Task == task }).Next
+	return slicex.First(e.actionsOf(reader), func(a cases.ActionView) bool { return a.Task == task }).Next
 }
 
 func TestShown_NoActionOfAnotherPost(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortPoll()
 		offered := func(reader *sim.Actor) []string {
-			return procedure.FilterMap(e.actionsOf(reader), func(a cases.ActionView) (string, bool) {
+			return slicex.FilterMap(e.actionsOf(reader), func(a cases.ActionView) (string, bool) {
 				return a.Label, !a.Irrelevant && a.Action != procedure.ActAnswer
 			})
 		}

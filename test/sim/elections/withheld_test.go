@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -174,7 +175,7 @@ func TestWithheld_WhyAPartyCandidateIsUnfit(t *testing.T) {
 		sim.SendAnswer(p.Case, "vetting", procedure.Object, sim.Reply{By: member, Opinion: "丁一因赌博" + matter, Attach: true}).Must()
 		sim.CorrectOpinion(p.Case, member, "vetting", "丁一因酒驾"+matter).Must()
 		sim.ConfirmCorrection(p.Case)
-		answer, _ := procedure.Find(p.Events, func(e cases.EventView) bool { return len(e.Files) > 0 })
+		answer, _ := slicex.Find(p.Events, func(e cases.EventView) bool { return len(e.Files) > 0 })
 		file := "/attachments/" + answer.Files[0]
 
 		for _, reader := range []*sim.Actor{member, p.secretary, p.street, w.Auditor} {

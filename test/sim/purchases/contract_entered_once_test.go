@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -112,7 +113,7 @@ func TestContract_EachFactIsEnteredOnce(t *testing.T) {
 		s.answer(s.c, "correction", "publish", sim.Object{}).Must()
 		s.answer(s.c, "archive", "submit", nil).Must()
 		require.Equal(t, procedure.Completed, s.c.Case.State)
-		stages := procedure.Map(sim.EventsOf[procedure.Entered](s.c, procedure.StageEntered),
+		stages := slicex.Map(sim.EventsOf[procedure.Entered](s.c, procedure.StageEntered),
 			func(e sim.Payload[procedure.Entered]) string { return e.Value.Stage })
 		require.Equal(t, []string{"signed", "contract_notice", "opinion", "accepted", "payment", "opinion", "accepted", "payment", "archive", "correction"},
 			stages[slices.Index(stages, "signed"):])
@@ -213,7 +214,7 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 		s.answer(c, "signing", "submit", sim.Object{"signed_on": s.w.Today().String(), "contract_no": "HT-7", "advance": 10_000_00}).Must()
 		requireTask := func(title string, milestone int, beside procedure.Role) {
 			t.Helper()
-			roles := procedure.Map(c.OpenTasks(), func(task cases.TaskView) procedure.Role {
+			roles := slicex.Map(c.OpenTasks(), func(task cases.TaskView) procedure.Role {
 				require.Equal(t, title, task.Title)
 				require.Equal(t, s.contractOf(c).Stages[milestone].PayBy.String(), task.Day)
 				return task.Holder.Role

@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -20,7 +21,7 @@ func countsOf(a *sim.Actor) (counts record.Counts) {
 }
 
 func dutyTitles(a *sim.Actor) []string {
-	return procedure.Map(sim.DutiesOf(a), func(d cases.DutyView) string { return d.Title })
+	return slicex.Map(sim.DutiesOf(a), func(d cases.DutyView) string { return d.Title })
 }
 
 func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T) {
@@ -61,7 +62,7 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 		require.True(t, head.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.False(t, w.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.True(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
-		onPage := procedure.First(w.ReadPage(s.c.Number).Duties, func(d cases.DutyView) bool { return d.Title == advance.Title })
+		onPage := slicex.First(w.ReadPage(s.c.Number).Duties, func(d cases.DutyView) bool { return d.Title == advance.Title })
 		require.Equal(t, []string{advance.ID, procedure.CardRed}, []string{onPage.ID, onPage.Card})
 		require.Nil(t, onPage.Payment, "the reader does not hold it")
 
@@ -131,7 +132,7 @@ func TestDuties_AFinalAccountHidesNoEarlierPayment(t *testing.T) {
 		s.enter(s.clerk(), s.c, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 180_000_00}).Must()
 		s.answer(s.c, "termination", "publish", sim.Object{}).Must()
 		require.Greater(t, s.task(s.c, "final_account").Day, due.String())
-		require.Equal(t, []string{due.String()}, procedure.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
+		require.Equal(t, []string{due.String()}, slicex.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
 	})
 }
 
@@ -143,7 +144,7 @@ func TestDuties_ATaskWhoseDayHasMovedKeepsItsSum(t *testing.T) {
 		task := sim.DeskTasksOf(s.clerk(), c.Number)[0].Task
 		s.enter(s.clerk(), c, "undo", sim.Object{"seq": firstPayment, "why": "银行退回，账号有误"}).Must()
 		sim.Act(s.w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 2, "opinion": "等待拨款。"}).Must()
-		row := procedure.First(sim.DeskTasksOf(s.clerk(), c.Number), func(r cases.TaskRow) bool { return r.Task.ID == task.ID })
+		row := slicex.First(sim.DeskTasksOf(s.clerk(), c.Number), func(r cases.TaskRow) bool { return r.Task.ID == task.ID })
 		require.EqualValues(t, 15_000_00, row.Payment.Fen)
 		require.Contains(t, dutyTitles(s.clerk()), "支付“"+s.contractOf(c).Stages[0].Name+"”")
 	})

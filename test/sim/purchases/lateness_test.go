@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"
 )
@@ -92,7 +93,7 @@ func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
 		w.Advance(w.Now().Add(25 * time.Hour))
 		revision := sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(c, sim.Object{"topic": "其他"})}
 		sim.SendAnswer(c, c.OpenTasks()[0].Stage, "revise", revision).Must()
-		total := procedure.First(c.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == "total" })
+		total := slicex.First(c.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == "total" })
 		require.True(t, total.Deadline.Deadline.Due.After(w.Now()), "the remaining work has a new period")
 		require.Equal(t, "已超期", total.StateName)
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -109,7 +110,7 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 		const filledByTheGrid = 4 // the offer's name, and a sheet's member, bidder and total
 		require.Equal(t, 23, fields-filledByTheGrid)
 		require.Len(t, sim.EventsOf[procedure.Answered](s.c, procedure.TaskAnswered), 10)
-		require.Equal(t, []string{"need", "intent", "start", "result-1"}, procedure.Map(s.c.Notices, func(n cases.NoticeView) string { return n.What }))
+		require.Equal(t, []string{"need", "intent", "start", "result-1"}, slicex.Map(s.c.Notices, func(n cases.NoticeView) string { return n.What }))
 	})
 }
 

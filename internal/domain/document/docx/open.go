@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // MaxBytes limits the size of a file, and maxUnpacked that of the parts that are read from it.
@@ -218,7 +219,7 @@ func (r *reader) readInternalRelationships(part string) (all targets, err error)
 }
 
 func (all targets) findEntryName(match func(target) bool) string {
-	return procedure.First(all, match).name
+	return slicex.First(all, match).name
 }
 
 func (all targets) entryNameByType(kind string) string {

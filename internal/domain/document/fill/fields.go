@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Type is what a placeholder holds.
@@ -108,7 +108,7 @@ func (f *Field) tagText() string {
 }
 
 func findField(fields []*Field, name string) *Field {
-	return procedure.First(fields, func(f *Field) bool { return f.Name == name })
+	return slicex.First(fields, func(f *Field) bool { return f.Name == name })
 }
 
 // formatValue returns the text that a placeholder prints: 是 or 否 for a flag, a date in Chinese, a list joined by 、.

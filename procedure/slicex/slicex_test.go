@@ -1,4 +1,4 @@
-package procedure
+package slicex
 
 import (
 	"strings"

@@ -1,4 +1,5 @@
-package procedure
+// Package slicex has the general functions on lists that the standard package slices lacks.
+package slicex
 
 import "slices"
 

@@ -72,7 +72,10 @@ func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.
 	var out []procedure.ListItem
 	for _, item := range list.Items {
 		if item.Case == r.Case && (!r.Conditional || item.Conditions != "") {
-			item.Part, item.Start, item.Conditions, item.Communities = "", "", "", nil
+			item.Part = ""
+			item.Start = ""
+			item.Conditions = ""
+			item.Communities = nil
 			out = append(out, item)
 		}
 	}

@@ -168,7 +168,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		if err := a.addServerDeps(ctx, built); err != nil {
 			return err
 		}
-		built.vitals = vitals{s, caseClock, repairer.Inspector, engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)), &a.writes}
+		built.vitals = vitals{store: s, clock: caseClock, cases: repairer.Inspector, sweeps: engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)), writes: &a.writes}
 		fallback = a.setUpFallbackSweep(built, sweeps)
 		built.sweeper = fallback
 		if p.Console != nil {
@@ -242,7 +242,8 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	names := slicex.Index(a.kinds.all(), func(c procedure.Procedure) (procedure.Kind, string) { return c.Kind, c.Name })
 	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
 		Catalog: a.kinds.all(), KeepAudit: cfg.AuditRetention()})
-	if _, worded := errors.AsType[*procedure.Error](err); err != nil && !worded && strings.HasPrefix(cfg.DatabaseURL, "postgres") {
+	_, worded := errors.AsType[*procedure.Error](err)
+	if err != nil && !worded && strings.HasPrefix(cfg.DatabaseURL, "postgres") {
 		return nil, fmt.Errorf("数据库：%w", doctor.ExplainAddress(cfg, err, "GONGZHI_DATABASE_URL", cfg.DatabaseURL))
 	}
 	if err != nil {

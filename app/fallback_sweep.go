@@ -62,7 +62,7 @@ func (l *fallbackSweep) job() jobs.Job {
 // sweepIfNeeded runs the detectors if nobody has run them for too long, and when the engine goes down or comes back.
 func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error {
 	at, err := l.loadLastSweepTime(ctx)
-	if err != nil || !l.pingEngineForChange(ctx) && !w.isDue(at, time.Now()) {
+	if err != nil || (!l.pingEngineForChange(ctx) && !w.isDue(at, time.Now())) {
 		return err
 	}
 	l.log.WarnContext(ctx, "no worker has looked for what stands still: this server does")
@@ -157,7 +157,9 @@ type sweepTimer struct {
 // isDue reports whether last, the time of the latest sweep, has not changed for w.limit. If it has changed, isDue restarts w.
 func (w *sweepTimer) isDue(last, now time.Time) bool {
 	if !last.Equal(w.last) {
-		w.last, w.since, w.limit = last, now, fallbackAfter
+		w.last = last
+		w.since = now
+		w.limit = fallbackAfter
 		return false
 	}
 	return now.Sub(w.since) >= w.limit
@@ -165,5 +167,7 @@ func (w *sweepTimer) isDue(last, now time.Time) bool {
 
 // noteOwnSweep records that this server has swept at the case time last, and restarts w at now with the shorter limit fallbackEvery.
 func (w *sweepTimer) noteOwnSweep(last, now time.Time) {
-	w.last, w.since, w.limit = last, now, fallbackEvery
+	w.last = last
+	w.since = now
+	w.limit = fallbackEvery
 }

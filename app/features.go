@@ -21,7 +21,10 @@ import (
 // addFeatures builds the listed features' modules and connects them to the case service and the intakes. For a feature that is not
 // listed, it blocks all answers in its cases and makes all reads of its data fail.
 func (c *services) addFeatures(list []feature) error {
-	c.intakeReads.Votes, c.intakeReads.Electorates, c.intakeReads.Books, c.intakeReads.Offers = missingFeature{}, missingFeature{}, missingFeature{}, missingFeature{}
+	c.intakeReads.Votes = missingFeature{}
+	c.intakeReads.Electorates = missingFeature{}
+	c.intakeReads.Books = missingFeature{}
+	c.intakeReads.Offers = missingFeature{}
 	for _, f := range list {
 		m, err := f.build(c)
 		if err != nil {

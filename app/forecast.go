@@ -27,7 +27,7 @@ type forecaster struct {
 }
 
 func (a *App) newForecaster(s *stores.Store, k *clock) forecaster {
-	return forecaster{s.Reader(), k, a.kinds, semaphore.NewWeighted(1)}
+	return forecaster{store: s.Reader(), clock: k, kinds: a.kinds, turn: semaphore.NewWeighted(1)}
 }
 
 // Forecast simulates the rest of a case from its filing and its recorded events, with the assumed answers. It stores nothing.
@@ -70,7 +70,10 @@ func (f forecaster) loadCase(ctx context.Context, filing procedure.Filing, form 
 		if p == nil {
 			return c, cmp.Or[error](err, forecast.ErrDiffers)
 		}
-		c.Procedure, c.Workflow, c.Filing.Text, c.Suppose = p.Procedure, interpreter.Flow, p.Text, p.Definition.Suppose
+		c.Procedure = p.Procedure
+		c.Workflow = interpreter.Flow
+		c.Filing.Text = p.Text
+		c.Suppose = p.Definition.Suppose
 	}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return c, err

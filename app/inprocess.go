@@ -72,7 +72,7 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	if err := a.addServerDeps(ctx, built); err != nil {
 		return nil, err
 	}
-	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{s, k, m.Inspector, m.Inspector, &a.writes}
+	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{store: s, clock: k, cases: m.Inspector, sweeps: m.Inspector, writes: &a.writes}
 	built.cheapHashes = true
 	list := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return slices.Contains(without, f.name) })
 	if err := a.startModules(ctx, built, list); err != nil {

@@ -88,7 +88,7 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 		return err
 	}
 	k := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
-	if text, demo, err := s.Setting(ctx, config.DemoClockSetting); err != nil || demo && json.Unmarshal([]byte(text), &k.mapping) != nil {
+	if text, demo, err := s.Setting(ctx, config.DemoClockSetting); err != nil || (demo && json.Unmarshal([]byte(text), &k.mapping) != nil) {
 		return errors.Join(err, fmt.Errorf("setting %s cannot be read", config.DemoClockSetting))
 	}
 	c, err := a.newServices(cfg, nil, eng, cases, k, repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell})

@@ -95,7 +95,10 @@ func (c *services) assemble(list []feature) error {
 		signIn.HashParams = auth.CheapHashParams()
 	}
 	if d := c.demo; d != nil {
-		signIn.Demo, signIn.DemoPassword, signIn.DemoTries, signIn.DemoBusy = true, d.Password, d.Tries, d.Busy
+		signIn.Demo = true
+		signIn.DemoPassword = d.Password
+		signIn.DemoTries = d.Tries
+		signIn.DemoBusy = d.Busy
 	}
 	c.auth = auth.New(signIn)
 	if err := c.addFeatures(list); err != nil {

@@ -99,7 +99,7 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 	c := &services{
 		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), jobs: &a.jobs,
 		clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
-		store: s, reader: storeReader{s.Reader(), k}, writer: storeWriter{s, k, a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, signal: eng.Tell,
+		store: s, reader: storeReader{s.Reader(), k}, writer: storeWriter{Store: s, clock: k, kinds: a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, signal: eng.Tell,
 		kinds: a.kinds, intakeReads: newIntakeReader(cfg, s.Reader()), forecaster: a.newForecaster(s, k), repairer: m,
 		starter: engine.NewBatches(sweeps, worker.Sweeps, background.BatchWorkflow, background.BatchGo),
 	}

@@ -107,7 +107,7 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	if file, isSQLite := strings.CutPrefix(s.cfg.DatabaseURL, "sqlite:"); isSQLite {
 		dataDir = filepath.Dir(file)
 	}
-	folders := []watchedFolder{{"data", "数据目录", dataDir}, {"files", "附件目录", s.filesDir()}, {"backup", "备份目录", s.cfg.Backup.Dir}}
+	folders := []watchedFolder{{place: "data", title: "数据目录", dir: dataDir}, {place: "files", title: "附件目录", dir: s.filesDir()}, {place: "backup", title: "备份目录", dir: s.cfg.Backup.Dir}}
 	disks := make([]opsapi.Disk, len(folders))
 	errs := make([]error, len(folders))
 	var asking sync.WaitGroup

@@ -109,7 +109,9 @@ func TestAVoteOverHTTP(t *testing.T) {
 	require.NoError(t, acts.PreparePoll(ctx, ballot.Terms{Number: number, District: "XW", Unit: "0101", LegalKind: ballot.Resident, Title: "楼道照明更新", Question: "是否同意更新楼道照明？",
 		Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}, Revisable: true}))
 
-	anybody, director, street := servertest.NewClient(t, handler), servertest.NewClient(t, handler), servertest.NewClient(t, handler)
+	anybody := servertest.NewClient(t, handler)
+	director := servertest.NewClient(t, handler)
+	street := servertest.NewClient(t, handler)
 	servertest.Expect(t, http.StatusOK, servertest.Login(director, "sq0101.tao", demo.Password))
 	servertest.Expect(t, http.StatusOK, servertest.Login(street, "jd01.jin", demo.Password))
 	download := func(c *servertest.Client, path string) string {

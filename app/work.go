@@ -29,7 +29,9 @@ type clients struct{ cases, sweeps client.Client }
 // startWorkers creates the namespace of the housekeeping if it is missing, sets built.notifier, and starts the workers and their
 // jobs in pool. It then activates this worker version and creates the schedules of messages, housekeeping and sweeps.
 func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool *workers, eng *engine.Engine) error {
-	cfg, s, k := built.cfg, built.store, built.caseClock
+	cfg := built.cfg
+	s := built.store
+	k := built.caseClock
 	if err := a.waitForEngine(ctx, func() error { return ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)) }); err != nil {
 		return err
 	}
@@ -66,7 +68,8 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 		return err
 	}
 	for name, every := range map[string]time.Duration{background.MessagesWorkflow: promptedScheduleEvery, worker.Chores: promptedScheduleEvery, worker.Sweep: sweepEvery} {
-		if err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, c.sweeps, name, every, time.Now()) }); err != nil {
+		err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, c.sweeps, name, every, time.Now()) })
+		if err != nil {
 			return err
 		}
 	}
@@ -128,7 +131,7 @@ func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool
 		before := hour
 		hour = k.Now().Truncate(time.Hour)
 		n, oldest, err := s.CommandBacklog(ctx)
-		if err != nil || !hour.Equal(before) || n > 0 && time.Since(oldest) > notifyEvery {
+		if err != nil || !hour.Equal(before) || (n > 0 && time.Since(oldest) > notifyEvery) {
 			return true, err
 		}
 		batches, err := s.RunningBatches(ctx)

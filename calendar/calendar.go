@@ -30,9 +30,9 @@ var fixedStatutoryDays = [...]struct {
 	day   int
 	name  string
 }{
-	{time.January, 1, "元旦"},
-	{time.May, 1, "劳动节"}, {time.May, 2, "劳动节"},
-	{time.October, 1, "国庆节"}, {time.October, 2, "国庆节"}, {time.October, 3, "国庆节"},
+	{month: time.January, day: 1, name: "元旦"},
+	{month: time.May, day: 1, name: "劳动节"}, {month: time.May, day: 2, name: "劳动节"},
+	{month: time.October, day: 1, name: "国庆节"}, {month: time.October, day: 2, name: "国庆节"}, {month: time.October, day: 3, name: "国庆节"},
 }
 
 // New returns a Calendar of the given tables. It refuses an invalid table and a year given twice. Without any table

@@ -52,12 +52,18 @@ func statutoryDaysOf(year int) []statutoryDay {
 			days = append(days, statutoryDay{first.AddDays(i), name})
 		}
 	}
-	on := func(monthDay int) Date { return Date{year, time.Month(monthDay / 100), monthDay % 100} }
+	on := func(monthDay int) Date {
+		return Date{Year: year, Month: time.Month(monthDay / 100), Day: monthDay % 100}
+	}
 	f := festivals[year]
-	eve, spring, labour := 0, 3, 1 // whether the eve (除夕) is one, how many days 春节 and 劳动节 have
+	eve := 0
+	spring := 3
+	labour := 1 // whether the eve (除夕) is one, how many days 春节 and 劳动节 have
 	switch {
 	case year >= 2025:
-		eve, spring, labour = 1, 4, 2
+		eve = 1
+		spring = 4
+		labour = 2
 	case year < 2014:
 		eve = 1
 	}

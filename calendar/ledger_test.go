@@ -72,21 +72,21 @@ func TestPauses(t *testing.T) {
 		day    string // empty: open
 		left   int
 	}{
-		{"none", Within(Workdays(15)), nil, "2026-09-28", 0},
-		{"three working days", Within(Workdays(15)), []Pause{span("2026-09-09", "2026-09-14")}, "2026-10-08", 0},
-		{"the same day", Within(Workdays(15)), []Pause{span("2026-09-09 09:00", "2026-09-09 17:00")}, "2026-09-28", 0},
-		{"overlap counts once", Within(Workdays(15)), []Pause{span("2026-09-10", "2026-09-14"), span("2026-09-09", "2026-09-11")}, "2026-10-08", 0},
-		{"over before the anchor", Within(Workdays(15)), []Pause{span("2026-09-01", "2026-09-05")}, "2026-09-28", 0},
-		{"after the last day", Within(Workdays(15)), []Pause{span("2026-09-28 10:00", "")}, "2026-09-28", 0},
-		{"open", Within(Workdays(15)), []Pause{span("2026-09-09", "")}, "", 13},
-		{"open inside a closed one", Within(Workdays(15)), []Pause{span("2026-09-09", "2026-09-30"), span("2026-09-15", "")}, "", 13},
-		{"open from the anchor", Within(Workdays(15)), []Pause{span("2026-09-07 10:00", "")}, "", 15},
-		{"calendar days", Within(Days(10)), []Pause{span("2026-09-09", "2026-09-14")}, "2026-09-22", 0},
-		{"a month keeps its days", Within(Months(1)), []Pause{span("2026-09-09", "2026-09-14")}, "2026-10-12", 0},
-		{"no last day while paused", Within(Days(5)), []Pause{span("2026-09-11", "2026-09-13")}, "2026-09-14", 0},
-		{"rolls past the pause", Within(Days(5)), []Pause{span("2026-09-12", "2026-09-16")}, "2026-09-17", 0},
-		{"rolling day is paused", Within(Days(6)), []Pause{span("2026-09-13", "2026-09-15")}, "2026-09-16", 0},
-		{"rolling day is paused, open", Within(Days(6)), []Pause{span("2026-09-13", "")}, "", 0},
+		{name: "none", rule: Within(Workdays(15)), day: "2026-09-28"},
+		{name: "three working days", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09", "2026-09-14")}, day: "2026-10-08"},
+		{name: "the same day", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09 09:00", "2026-09-09 17:00")}, day: "2026-09-28"},
+		{name: "overlap counts once", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-10", "2026-09-14"), span("2026-09-09", "2026-09-11")}, day: "2026-10-08"},
+		{name: "over before the anchor", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-01", "2026-09-05")}, day: "2026-09-28"},
+		{name: "after the last day", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-28 10:00", "")}, day: "2026-09-28"},
+		{name: "open", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09", "")}, left: 13},
+		{name: "open inside a closed one", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09", "2026-09-30"), span("2026-09-15", "")}, left: 13},
+		{name: "open from the anchor", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-07 10:00", "")}, left: 15},
+		{name: "calendar days", rule: Within(Days(10)), pauses: []Pause{span("2026-09-09", "2026-09-14")}, day: "2026-09-22"},
+		{name: "a month keeps its days", rule: Within(Months(1)), pauses: []Pause{span("2026-09-09", "2026-09-14")}, day: "2026-10-12"},
+		{name: "no last day while paused", rule: Within(Days(5)), pauses: []Pause{span("2026-09-11", "2026-09-13")}, day: "2026-09-14"},
+		{name: "rolls past the pause", rule: Within(Days(5)), pauses: []Pause{span("2026-09-12", "2026-09-16")}, day: "2026-09-17"},
+		{name: "rolling day is paused", rule: Within(Days(6)), pauses: []Pause{span("2026-09-13", "2026-09-15")}, day: "2026-09-16"},
+		{name: "rolling day is paused, open", rule: Within(Days(6)), pauses: []Pause{span("2026-09-13", "")}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()

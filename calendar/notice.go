@@ -81,7 +81,7 @@ const (
 // the passage to readOtherSentences instead if it names no holiday of this year, or is tentative and repeats a holiday. An
 // unreadable passage is an error, unless it is tentative or is a regional one that grants no day off.
 func (a *noticeParser) readPassage(p passage) error {
-	if p.name == "" || p.year != "" && p.year != strconv.Itoa(a.year) || p.tentative && a.findHoliday(p.name) != nil {
+	if p.name == "" || (p.year != "" && p.year != strconv.Itoa(a.year)) || (p.tentative && a.findHoliday(p.name) != nil) {
 		a.readOtherSentences(p.sentences)
 		return nil
 	}
@@ -89,7 +89,7 @@ func (a *noticeParser) readPassage(p passage) error {
 	var asides arrangement
 	rest, err := s.readSentences(p.sentences, &asides)
 	switch {
-	case err != nil && (p.tentative || s.regional && !grantsDayOff(s.text)):
+	case err != nil && (p.tentative || (s.regional && !grantsDayOff(s.text))):
 		a.readOtherSentences(p.sentences)
 		return nil
 	case err != nil:
@@ -138,11 +138,13 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 		return false
 	}
 	s, days := a.findHoliday(m[2]+m[4]), section{year: a.year}
-	if year := m[1] + m[3]; s == nil || year != "" && year != strconv.Itoa(a.year) || days.readDays(m[5]+"、"+m[6]) != nil {
+	year := m[1] + m[3]
+	if s == nil || (year != "" && year != strconv.Itoa(a.year)) || days.readDays(m[5]+"、"+m[6]) != nil {
 		return false
 	}
 	last, end := slices.MaxFunc(s.off, Date.Compare), days.pendingDays[0]
-	if n := last.DaysUntil(end); n < 1 || n > maxBreakDays || end.Year != a.year || len(days.pendingDays) > 1 && days.pendingDays[1] != end.AddDays(1) {
+	n := last.DaysUntil(end)
+	if n < 1 || n > maxBreakDays || end.Year != a.year || (len(days.pendingDays) > 1 && days.pendingDays[1] != end.AddDays(1)) {
 		return false
 	}
 	var added []Date
@@ -206,7 +208,7 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 		for _, text := range advised {
 			asides.noteUnreadText(noteAdvice, text)
 		}
-		if notForAll.MatchString(order) && (s.regional || len(s.off) > 0) || s.regional && notForAll.MatchString(s.name) {
+		if (notForAll.MatchString(order) && (s.regional || len(s.off) > 0)) || (s.regional && notForAll.MatchString(s.name)) {
 			asides.noteUnreadText(noteUnread, order)
 			continue
 		}
@@ -304,7 +306,9 @@ func (s *section) takePendingDays(days []Date) []Date {
 		s.lastGroupSize = len(s.pendingDays)
 	}
 	days = append(days, s.pendingDays...)
-	s.pendingDays, s.inRange, s.maybeOff = nil, false, 0
+	s.pendingDays = nil
+	s.inRange = false
+	s.maybeOff = 0
 	return days
 }
 
@@ -329,7 +333,8 @@ func (s *section) addDay(m []string) error {
 	if !d.Valid() {
 		return s.errorf("没有「%s」这一天", m[0])
 	}
-	if w := noticeWeekday.FindStringSubmatch(m[4]); w != nil && !strings.HasSuffix(weekdays[d.Weekday()], strings.Replace(w[1], "天", "日", 1)) {
+	w := noticeWeekday.FindStringSubmatch(m[4])
+	if w != nil && !strings.HasSuffix(weekdays[d.Weekday()], strings.Replace(w[1], "天", "日", 1)) {
 		return s.errorf("%s写成了%s", d.Short(), w[0])
 	}
 	if !s.inRange {

@@ -59,7 +59,7 @@ func (s *section) cutMentions(sentence string) (string, error) {
 		}
 		// In 「3月20日是肉孜节，放假1天」 the next clause is about the same day.
 		nextGrantsDayOff := i+1 < len(clauses) && !noticeDay.MatchString(clauses[i+1]) && strings.Contains(clauses[i+1], "放假")
-		if m == nil || !resumes && (grantsDayOff(clause) || nextGrantsDayOff) {
+		if m == nil || (!resumes && (grantsDayOff(clause) || nextGrantsDayOff)) {
 			kept = append(kept, clause)
 			continue
 		}

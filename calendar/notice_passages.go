@@ -83,7 +83,7 @@ func joinLines(text string) string {
 func continuesLine(last, line string) bool {
 	label, _, _ := strings.Cut(line, ":")
 	return strings.HasSuffix(last, "、") || len(nationalTail.FindString(last+label)) > len(label) ||
-		!numberedItem.MatchString(line) && (strings.HasSuffix(last, "日") || strings.HasSuffix(last, ")"))
+		(!numberedItem.MatchString(line) && (strings.HasSuffix(last, "日") || strings.HasSuffix(last, ")")))
 }
 
 // splitPassages divides a normalized text into passages. The closing paragraph and a signature end the list of holidays; the
@@ -103,7 +103,8 @@ func splitPassages(text string) []passage {
 		closed := listed
 		all = append(all, passage{})
 		for _, sentence := range sentenceEnd.Split(block, -1) {
-			if before, p, body := headingInSentence(sentence); p.name != "" && !strings.Contains(all[len(all)-1].name, p.name) {
+			before, p, body := headingInSentence(sentence)
+			if p.name != "" && !strings.Contains(all[len(all)-1].name, p.name) {
 				all = append(all, passage{sentences: []string{before}}, p)
 				sentence = body
 			}
@@ -120,7 +121,9 @@ func splitPassages(text string) []passage {
 				}
 				parts[i] = before
 				keep(parts[from : i+1])
-				all, from, listed = append(all, p), i+1, listed || !p.tentative
+				all = append(all, p)
+				from = i + 1
+				listed = listed || !p.tentative
 			}
 			keep(parts[from:])
 		}
@@ -154,7 +157,7 @@ func parseHeading(label, body string, closed bool) (before string, p passage) {
 	case !p.isRegional():
 		// A title such as 「调整劳动节放假安排如下：」 below the list names a national holiday again.
 		p.tentative = closed && !numberedItem.MatchString(before) && label != p.name
-	case festival.MatchString(p.name) || numberedItem.MatchString(before) || grantsDayOff(body) && !closed:
+	case festival.MatchString(p.name) || numberedItem.MatchString(before) || (grantsDayOff(body) && !closed):
 		p.tentative = closed
 	default:
 		return "", passage{}

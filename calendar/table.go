@@ -202,7 +202,7 @@ func (t YearTable) checkFixedDays(off, work map[Date]bool) error {
 		return nil
 	}
 	for _, s := range fixedStatutoryDays {
-		d := Date{t.Year, s.month, s.day}
+		d := Date{Year: t.Year, Month: s.month, Day: s.day}
 		if work[d] || (!off[d] && !isWeekend(d)) {
 			return newError(CodeTableStatutory, "%s（%s）是法定休假日，数据中没有放假。", d, s.name)
 		}
@@ -212,7 +212,7 @@ func (t YearTable) checkFixedDays(off, work map[Date]bool) error {
 
 func (t YearTable) countWorkdays(off, work map[Date]bool) int {
 	n := 0
-	for d := (Date{t.Year, time.January, 1}); d.Year == t.Year; d = d.AddDays(1) {
+	for d := (Date{Year: t.Year, Month: time.January, Day: 1}); d.Year == t.Year; d = d.AddDays(1) {
 		if work[d] || (!off[d] && !isWeekend(d)) {
 			n++
 		}

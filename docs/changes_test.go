@@ -104,7 +104,7 @@ func (e edit) apply(text string) (string, error) {
 
 func matchesLine(diffLine, line string) bool {
 	start, isShortened := strings.CutSuffix(diffLine[1:], "…")
-	return line == start || isShortened && strings.HasPrefix(line, start)
+	return line == start || (isShortened && strings.HasPrefix(line, start))
 }
 
 // editedFiles returns the text that each file of the change has afterwards. It writes nothing.

@@ -133,13 +133,13 @@ func (p project) holds(word string, short bool) bool {
 	top, _, deep := strings.Cut(pattern, "/")
 	_, whole := p.files[top]
 	whole = whole && deep
-	if !place.MatchString(pattern) || !whole && !(short && named.MatchString(pattern)) {
+	if !place.MatchString(pattern) || (!whole && !(short && named.MatchString(pattern))) {
 		return true
 	}
 	for file := range p.files {
 		parts := strings.Split(file, "/")
 		from := len(parts) - strings.Count(pattern, "/") - 1
-		if from < 0 || whole && from > 0 {
+		if from < 0 || (whole && from > 0) {
 			continue
 		}
 		if ok, _ := path.Match(pattern, strings.Join(parts[from:], "/")); ok {

@@ -96,7 +96,7 @@ var goName = regexp.MustCompile(`^([a-z]+\.)?[A-Z]\w*[a-z]\w*(\.[A-Z]\w*)?$`)
 // declares tells whether a word that looks like an exported Go name is declared. Names in other modules' packages pass.
 func (p project) declares(word string) bool {
 	m := goName.FindStringSubmatch(word)
-	return m == nil || p.names[word] || m[1] != "" && !p.names[m[1]]
+	return m == nil || p.names[word] || (m[1] != "" && !p.names[m[1]])
 }
 
 var excerpt = regexp.MustCompile("(?ms)^```(?:go|tsx?)\n// (\\S+)\n(.*?)^```$")

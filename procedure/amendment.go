@@ -72,7 +72,8 @@ func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 		seat.Role = role
 	}
 	if role != seat.Role && !role.StandsInFor(seat.Role) {
-		if office, found := slicex.Find(s.Amends.Also, func(also Seat) bool { return role.StandsInFor(also.Role) }); found {
+		office, found := slicex.Find(s.Amends.Also, func(also Seat) bool { return role.StandsInFor(also.Role) })
+		if found {
 			return office
 		}
 	}
@@ -82,8 +83,8 @@ func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 // IsPossible reports whether the amendment can be made in a case with this state. open names the case's open stages and waits.
 func (a Amendment) IsPossible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
-	during := slices.ContainsFunc(a.During, isOpen) || state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen)
-	during = during || a.Executing && state == Executing
+	during := slices.ContainsFunc(a.During, isOpen) || (state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen))
+	during = during || (a.Executing && state == Executing)
 	return during && !slices.ContainsFunc(a.Unless, isOpen)
 }
 
@@ -165,7 +166,8 @@ func (d Snapshot) checkAmendmentTask(c Command) *Error {
 	if c.Action == ActAddAfter {
 		return NoSignerAfter(t.Stage)
 	}
-	if o, _ := t.Stage.Option(c.Answer); c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.IsPossible(d.State, d.Open) {
+	o, _ := t.Stage.Option(c.Answer)
+	if c.Action == ActAnswer && o.Effect == Forward && !t.Stage.Amends.IsPossible(d.State, d.Open) {
 		return t.Stage.Amends.errClosed()
 	}
 	return nil

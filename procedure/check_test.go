@@ -86,40 +86,40 @@ func TestAdmissionCheck(t *testing.T) {
 		spoil func(*admission.Form)
 		code  string
 	}{
-		{"the sample", func(*admission.Form) {}, ""},
-		{"exactly 30 working days", func(f *admission.Form) { f.Start = date("2026-10-23") }, ""},
-		{"29 working days", func(f *admission.Form) { f.Start = date("2026-10-22") }, "admission.lead"},
-		{"in the past", func(f *admission.Form) { f.Start = date("2026-09-01") }, "form.start_past"},
-		{"ends before it starts", func(f *admission.Form) { f.End = f.Start }, "form.end_before_start"},
-		{"far away", func(f *admission.Form) { f.End = date("2099-01-01") }, "form.date_far"},
-		{"temporary without an end", func(f *admission.Form) { f.End = calendar.Date{} }, "form.end_missing"},
-		{"long-term", func(f *admission.Form) { f.Term, f.End = admission.LongTerm, calendar.Date{} }, ""},
-		{"long-term with an end", func(f *admission.Form) { f.Term = admission.LongTerm }, "form.end_of_long_term"},
-		{"no title", func(f *admission.Form) { f.Title = " \t" }, "form.required"},
-		{"two lines in the title", func(f *admission.Form) { f.Title = "一\n二" }, "form.one_line"},
-		{"a long title", func(f *admission.Form) { f.Title = strings.Repeat("长", 81) }, "form.too_long"},
-		{"no community", func(f *admission.Form) { f.Communities = nil }, "form.communities"},
-		{"a foreign community", func(f *admission.Form) { f.Communities = []string{"9999"} }, "form.community_unknown"},
-		{"a community twice", func(f *admission.Form) { f.Communities = []string{"0101", "0101"} }, "form.community_twice"},
-		{"negative money", func(f *admission.Form) { f.Fen = -1 }, "form.money"},
-		{"absurd money", func(f *admission.Form) { f.Fen = 1 << 62 }, "form.money"},
-		{"no work", func(f *admission.Form) { f.PersonDays = 0 }, "form.person_days"},
-		{"the negative list", func(f *admission.Form) { f.Title = "商户扫码率 95%" }, "admission.negative_list"},
-		{"urgent without a declaration", func(f *admission.Form) { f.Urgent = true }, "form.declaration"},
-		{"urgent starts today", func(f *admission.Form) {
+		{name: "the sample", spoil: func(*admission.Form) {}, code: ""},
+		{name: "exactly 30 working days", spoil: func(f *admission.Form) { f.Start = date("2026-10-23") }, code: ""},
+		{name: "29 working days", spoil: func(f *admission.Form) { f.Start = date("2026-10-22") }, code: "admission.lead"},
+		{name: "in the past", spoil: func(f *admission.Form) { f.Start = date("2026-09-01") }, code: "form.start_past"},
+		{name: "ends before it starts", spoil: func(f *admission.Form) { f.End = f.Start }, code: "form.end_before_start"},
+		{name: "far away", spoil: func(f *admission.Form) { f.End = date("2099-01-01") }, code: "form.date_far"},
+		{name: "temporary without an end", spoil: func(f *admission.Form) { f.End = calendar.Date{} }, code: "form.end_missing"},
+		{name: "long-term", spoil: func(f *admission.Form) { f.Term, f.End = admission.LongTerm, calendar.Date{} }, code: ""},
+		{name: "long-term with an end", spoil: func(f *admission.Form) { f.Term = admission.LongTerm }, code: "form.end_of_long_term"},
+		{name: "no title", spoil: func(f *admission.Form) { f.Title = " \t" }, code: "form.required"},
+		{name: "two lines in the title", spoil: func(f *admission.Form) { f.Title = "一\n二" }, code: "form.one_line"},
+		{name: "a long title", spoil: func(f *admission.Form) { f.Title = strings.Repeat("长", 81) }, code: "form.too_long"},
+		{name: "no community", spoil: func(f *admission.Form) { f.Communities = nil }, code: "form.communities"},
+		{name: "a foreign community", spoil: func(f *admission.Form) { f.Communities = []string{"9999"} }, code: "form.community_unknown"},
+		{name: "a community twice", spoil: func(f *admission.Form) { f.Communities = []string{"0101", "0101"} }, code: "form.community_twice"},
+		{name: "negative money", spoil: func(f *admission.Form) { f.Fen = -1 }, code: "form.money"},
+		{name: "absurd money", spoil: func(f *admission.Form) { f.Fen = 1 << 62 }, code: "form.money"},
+		{name: "no work", spoil: func(f *admission.Form) { f.PersonDays = 0 }, code: "form.person_days"},
+		{name: "the negative list", spoil: func(f *admission.Form) { f.Title = "商户扫码率 95%" }, code: "admission.negative_list"},
+		{name: "urgent without a declaration", spoil: func(f *admission.Form) { f.Urgent = true }, code: "form.declaration"},
+		{name: "urgent starts today", spoil: func(f *admission.Form) {
 			f.Urgent, f.Declaration, f.Start = true, "应急〔2026〕1号", date("2026-09-07")
-		}, ""},
-		{"renews what runs", func(f *admission.Form) { f.Renews = "RUNNING" }, ""},
-		{"renews what was rejected", func(f *admission.Form) { f.Renews = "REJECTED" }, "admission.renews_state"},
-		{"renews another's", func(f *admission.Form) { f.Renews = "OTHER" }, "admission.renews_unknown"},
-		{"applies again with new facts", func(f *admission.Form) { f.Reapplies, f.NewFacts = "REJECTED", "经费已落实" }, ""},
-		{"applies again without", func(f *admission.Form) { f.Reapplies = "REJECTED" }, "admission.new_facts"},
-		{"applies a third time", func(f *admission.Form) { f.Reapplies, f.NewFacts = "TWICE", "经费已落实" }, "admission.reapplies_again"},
+		}, code: ""},
+		{name: "renews what runs", spoil: func(f *admission.Form) { f.Renews = "RUNNING" }, code: ""},
+		{name: "renews what was rejected", spoil: func(f *admission.Form) { f.Renews = "REJECTED" }, code: "admission.renews_state"},
+		{name: "renews another's", spoil: func(f *admission.Form) { f.Renews = "OTHER" }, code: "admission.renews_unknown"},
+		{name: "applies again with new facts", spoil: func(f *admission.Form) { f.Reapplies, f.NewFacts = "REJECTED", "经费已落实" }, code: ""},
+		{name: "applies again without", spoil: func(f *admission.Form) { f.Reapplies = "REJECTED" }, code: "admission.new_facts"},
+		{name: "applies a third time", spoil: func(f *admission.Form) { f.Reapplies, f.NewFacts = "TWICE", "经费已落实" }, code: "admission.reapplies_again"},
 	} {
 		f := sample()
 		c.spoil(&f)
 		got := codes(f)
-		if c.code == "" && len(got) > 0 || c.code != "" && !slices.Contains(got, c.code) {
+		if (c.code == "" && len(got) > 0) || (c.code != "" && !slices.Contains(got, c.code)) {
 			t.Errorf("%s: blocked by %v, want %q", c.name, got, c.code)
 		}
 	}
@@ -131,7 +131,8 @@ func TestAFarDateIsBlamedOnItsOwnField(t *testing.T) {
 		f := sample()
 		f.Start, f.End = date(start), date("2099-12-31")
 		found := admission.Check(f, context())
-		if i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == "form.date_far" }); i < 0 || found[i].Field != field {
+		i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == "form.date_far" })
+		if i < 0 || found[i].Field != field {
 			t.Errorf("start %s: %v, want form.date_far on %s", start, found, field)
 		}
 	}

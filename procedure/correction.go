@@ -140,7 +140,7 @@ type PendingCorrection struct {
 // IsHolding reports whether the tasks of a stage wait for the correction: it will send the case back, or their answer would
 // make final what it changes. p may be nil.
 func (p *PendingCorrection) IsHolding(s Stage) bool {
-	return p != nil && s.Name != ConfirmationStage && (p.Holds || s.AwaitsCorrection || p.Monetary && s.CanPay())
+	return p != nil && s.Name != ConfirmationStage && (p.Holds || s.AwaitsCorrection || (p.Monetary && s.CanPay()))
 }
 
 // HasAnswerTo reports whether what waits is the answer to a task. p may be nil.
@@ -218,8 +218,8 @@ func (p Procedure) confirmation() Stage {
 // checkCorrect refuses a correction while another one waits for its confirmation, unless it takes effect at once and repeats nothing.
 // a is nil before the assessment. An answer that waits has the whole form, and would undo any correction.
 func (d Snapshot) checkCorrect(a *Correction) *Error {
-	isImmediate := d.State.Open() && (a == nil || len(a.Confirmers) == 0 && a.Rework == nil)
-	if p := d.Correction; p == nil || isImmediate && p.Task == "" {
+	isImmediate := d.State.Open() && (a == nil || (len(a.Confirmers) == 0 && a.Rework == nil))
+	if p := d.Correction; p == nil || (isImmediate && p.Task == "") {
 		return nil
 	}
 	return d.errCorrectionPending()

@@ -13,7 +13,10 @@ func TestWithoutAdditionsHidesEveryDeclaredMember(t *testing.T) {
 		for _, member := range members {
 			emitted := Event{Type: kind, Data: json.RawMessage(`{"amends":{"version":2},"happened":{"day":"2026-09-10"}}`)}
 			stored := emitted
-			stored.Note, stored.Fields, stored.Files, stored.Prev = "同意。", json.RawMessage(`{}`), []string{"file"}, "hash"
+			stored.Note = "同意。"
+			stored.Fields = json.RawMessage(`{}`)
+			stored.Files = []string{"file"}
+			stored.Prev = "hash"
 			require.NoError(t, stored.AddToPayload(member, "外出"))
 			require.Contains(t, string(stored.Data), "外出")
 			require.Equal(t, emitted.WithoutAdditions(), stored.WithoutAdditions(), "%s of %s", member, kind)

@@ -58,7 +58,8 @@ func (t TaskSnapshot) checkAnswerArguments(c Command) *Error {
 	if c.Answer == Return {
 		return t.checkReturnArguments(c)
 	}
-	if i := slices.IndexFunc(t.Options, func(o Option) bool { return o.Answer == c.Answer }); i >= 0 && t.Options[i].To != nil {
+	i := slices.IndexFunc(t.Options, func(o Option) bool { return o.Answer == c.Answer })
+	if i >= 0 && t.Options[i].To != nil {
 		if no := t.Options[i].To.CheckAssignee(c.Target, c.Level); no != nil {
 			return no
 		}
@@ -81,9 +82,9 @@ func (t TaskSnapshot) checkReturnArguments(c Command) *Error {
 func (t TaskSnapshot) checkTarget(c Command) *Error {
 	h := c.Target
 	switch {
-	case h == nil || h.Unit == "" || h.User == "" && h.Role == "":
+	case h == nil || h.Unit == "" || (h.User == "" && h.Role == ""):
 		return errNoTarget()
-	case *h == t.Holder || h.User != "" && h.User == c.Actor.User:
+	case *h == t.Holder || (h.User != "" && h.User == c.Actor.User):
 		return Errorf(Invalid, "target.self", "不能交给自己。")
 	}
 	return nil

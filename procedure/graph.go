@@ -149,7 +149,7 @@ func (g *Graph) StepsOfWait(what string) (steps []*GraphStep) {
 	for i, s := range g.Steps {
 		for _, pattern := range s.Waits {
 			prefix, open := strings.CutSuffix(pattern, "*")
-			matches := prefix == what || open && strings.HasPrefix(what, prefix)
+			matches := prefix == what || (open && strings.HasPrefix(what, prefix))
 			if matches && len(prefix) > longest {
 				longest, steps = len(prefix), nil
 			}

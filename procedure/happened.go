@@ -50,7 +50,7 @@ func (o CorrectedOpinion) ChangesWords() bool { return o.Day == nil || !o.Day.Sa
 
 // Redate returns e with the corrected day, if e is the answer or the end of its stage, and otherwise e.
 func (o CorrectedOpinion) Redate(e Event) Event {
-	if o.Day == nil || e.Seq < o.Answer || e.Seq > o.Answer && e.Type != StageLeft {
+	if o.Day == nil || e.Seq < o.Answer || (e.Seq > o.Answer && e.Type != StageLeft) {
 		return e
 	}
 	var step struct {
@@ -99,7 +99,7 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 func (s Stage) HearsOthers() bool {
 	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
 	isWork := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Told && o.OffPlatform })
-	return s.Silence != Duty && !isWork || s.Sign == Collect || s.Sign == ByQuorum || asksResident
+	return (s.Silence != Duty && !isWork) || s.Sign == Collect || s.Sign == ByQuorum || asksResident
 }
 
 // happenedOf returns the earlier day that the payload of an answer or of the end of its stage names, or nil.

@@ -192,7 +192,7 @@ func (h *History) add(m Moment, payload any) {
 	case Opened:
 		h.Tasks = append(h.Tasks, OpenedTask{m, p})
 	case Answered:
-		h.Answers = append(h.Answers, TaskAnswer{m, p, h.Last.Form})
+		h.Answers = append(h.Answers, TaskAnswer{Moment: m, Answered: p, Previous: h.Last.Form})
 	case Posted:
 		h.Notices = append(h.Notices, PostedNotice{m, p})
 	case Child:

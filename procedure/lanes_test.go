@@ -14,7 +14,7 @@ func TestAnswersBuiltOnOneFormKeepEachOthersParts(t *testing.T) {
 			Lane: units}, {Name: "fire", Editing: Editing{Asks: []string{"width"}}, Lane: Lane{Own: true, Beside: []string{"count"}}}},
 		FieldRules: FieldRules{Tables: []Table{{Name: "Sets_count", Stage: "count", Fields: []string{"homes"}, Of: "places"}}}}
 	stored := []byte(`{"places":["a","b"]}`)
-	answers := []struct{ stage, unit, sent string }{{"count", "b", `{"homes":0,"width":9}`}, {"fire", "", `{"width":4,"homes":9}`}, {"count", "a", `{"homes":3}`}}
+	answers := []struct{ stage, unit, sent string }{{stage: "count", unit: "b", sent: `{"homes":0,"width":9}`}, {stage: "fire", unit: "", sent: `{"width":4,"homes":9}`}, {stage: "count", unit: "a", sent: `{"homes":3}`}}
 	for first := range answers {
 		form := stored
 		for i := range answers {

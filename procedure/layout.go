@@ -32,7 +32,7 @@ func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAcces
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
 		first := p.firstAskingStage(field)
 		computed := slices.Contains(p.Computed, field) && p.Definition == "" // for definitions, see ignoredFields
-		filed := first < 0 && !computed && (here < 0 || slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field))
+		filed := first < 0 && !computed && (here < 0 || (slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field)))
 		switch {
 		case filed, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
 			a.writable = append(a.writable, field)
@@ -84,7 +84,7 @@ func (p Procedure) ForClients() Procedure {
 		stages[i].Options = slices.Clone(s.Options)
 		for j, o := range s.Options {
 			// In a definition the code says nothing: an answer keeps it when its meaning is changed.
-			stages[i].Options[j].ShowsConsent = o.Consents || p.Definition == "" && o.Answer == Agree
+			stages[i].Options[j].ShowsConsent = o.Consents || (p.Definition == "" && o.Answer == Agree)
 		}
 	}
 	p.Stages = stages

@@ -22,7 +22,7 @@ func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 		said = TimeLeft{Text: "超期 " + formatPeriod(l.Overdue, l.Unit), Tone: ToneRed}
 	case l.N == 0:
 		said = TimeLeft{Text: "今天到期", Tone: ToneYellow}
-	case l.N == 1 && l.Unit != calendar.Hour || card == CardYellow:
+	case (l.N == 1 && l.Unit != calendar.Hour) || card == CardYellow:
 		said.Tone = ToneYellow
 	}
 	if card == CardRed {

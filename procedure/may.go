@@ -84,7 +84,7 @@ func (p Procedure) bearerRole() Role {
 func (d Snapshot) checkPost(c Command) *Error {
 	posts := d.Procedure.Posts(c.Action)
 	switch {
-	case len(posts) == 0 || slices.Contains(posts, c.Actor.Role) && c.Actor.Role != "":
+	case len(posts) == 0 || (slices.Contains(posts, c.Actor.Role) && c.Actor.Role != ""):
 		return nil
 	case posts[0] == "":
 		return Errorf(Forbidden, "auth.forbidden", "「%s」没有「%s」这项操作。", d.Procedure.Name, c.Action.Title())
@@ -149,7 +149,7 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
 	isOfSameUnit := by.Unit == i.Unit && by.Role != Service
 	wasFiledWithoutPost := i.Role == "" || i.Role == Service
-	post := isOfSameUnit && (by.Role == i.Role || wasFiledWithoutPost && d.Procedure.CanBeStartedBy(by.Role))
+	post := isOfSameUnit && (by.Role == i.Role || (wasFiledWithoutPost && d.Procedure.CanBeStartedBy(by.Role)))
 	post = post && !(d.Procedure.Confined && i.IsStaff()) // such a case is the person's own
 	switch {
 	case by.Role == Resident && d.State != Running:

@@ -45,7 +45,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 	case ActReply:
 		return d.Objections.checkReply(c)
 	case ActTransfer, ActDelegate, ActAddBefore, ActAddAfter:
-		if t.Owner != nil && c.Actor.Role != Operator || t.Parent != "" && c.Action != ActTransfer {
+		if (t.Owner != nil && c.Actor.Role != Operator) || (t.Parent != "" && c.Action != ActTransfer) {
 			return Errorf(Conflict, "task.added", "加签或协办的待办不能再%s。", c.Action.Title())
 		}
 		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage { // the assessment would be outdated when the signer answers
@@ -83,7 +83,7 @@ func (d Snapshot) checkActsForHolder(t TaskSnapshot, c Command) *Error {
 		c.Action == ActAnswer && c.Actor == SystemEngine && t.Stage.EndsWhenReady,
 		c.Action == ActRead && t.Owner != nil && t.Owner.IsHeldBy(c.Actor),
 		c.Action == ActAnswer && c.Actor.Role == Resident && slices.ContainsFunc(t.Answers(), func(o Option) bool {
-			return o.Answer == c.Answer && (o.Applicant || o.IsCallBack() && d.Initiator.Role == Resident)
+			return o.Answer == c.Answer && (o.Applicant || (o.IsCallBack() && d.Initiator.Role == Resident))
 		}):
 		return nil
 	}
@@ -230,16 +230,17 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	}
 	running, mine := false, slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Task == t.Task })
 	for i, o := range d.Tasks {
-		follows := t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task || o.Parent == t.Task && o.Added == "after"
+		follows := (t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task) || (o.Parent == t.Task && o.Added == "after")
 		if o.Round == t.Round && o.Done && follows {
 			return errLaterHolderActed(o)
 		}
-		running = running || o.Round == t.Round && o.Live
+		running = running || (o.Round == t.Round && o.Live)
 	}
 	if running {
 		return nil
 	}
-	if i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Round > t.Round && o.Done && !o.IsParallelTo(t) }); i >= 0 {
+	i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Round > t.Round && o.Done && !o.IsParallelTo(t) })
+	if i >= 0 {
 		return errLaterHolderActed(d.Tasks[i])
 	}
 	switch {

@@ -35,5 +35,5 @@ func (t FieldTitle) IsTotal() bool { return t.has(totalTitle) && t.Instalment() 
 
 // IsPaidRatherThan reports whether a payer would pay this amount, and not another one that is entered beside it.
 func (t FieldTitle) IsPaidRatherThan(other FieldTitle) bool {
-	return t.has(paidTitle) || t.has(claimTitle) && other.has(estimateTitle)
+	return t.has(paidTitle) || (t.has(claimTitle) && other.has(estimateTitle))
 }

@@ -46,7 +46,7 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || s.Name == ConfirmationStage || slices.Contains(p.ExOfficio, filedAs) {
 		return false
 	}
-	if s.Seat.Where == AtFiler || s.Amends != nil && s.Amends.Executing {
+	if s.Seat.Where == AtFiler || (s.Amends != nil && s.Amends.Executing) {
 		return false
 	}
 	if s.ForRequester && p.isRequester(filedAs) {
@@ -57,7 +57,7 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 		return s.Judges
 	}
 	own := p.CanBeOpenedFor(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
-	return s.Judges || !own || s.Screens && filedAs != "" && !filedAs.Includes(s.Seat.Role)
+	return s.Judges || !own || (s.Screens && filedAs != "" && !filedAs.Includes(s.Seat.Role))
 }
 
 // Corrector is somebody who has corrected fields of a case, and so has written their values.

@@ -147,7 +147,7 @@ func findRow(rows, others []any, i int) int {
 		}
 		return !slices.ContainsFunc(rowKeys, func(key string) bool { return !isSameTree(asObject(row)[key], wanted[key]) })
 	}
-	if i < len(rows) && (isSame(rows[i]) || wanted != nil && !hasKey && len(rows) == len(others)) {
+	if i < len(rows) && (isSame(rows[i]) || (wanted != nil && !hasKey && len(rows) == len(others))) {
 		return i
 	}
 	return slices.IndexFunc(rows, isSame)

@@ -15,17 +15,17 @@ func patchOf(before, after string) Patch { return NewPatch([]byte(before), []byt
 func TestPatch_Merge(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ before, after, version, want string }{
-		"the same value":        {`{"a":1,"b":2}`, `{"a":7,"b":2}`, `{"a":1}`, `{"a":7}`},
-		"another value stays":   {`{"a":1}`, `{"a":7}`, `{"a":3}`, `{"a":3}`},
-		"a cleared field":       {`{"a":1,"b":2}`, `{"b":2}`, `{"a":1,"c":3}`, `{"c":3}`},
-		"a forgotten field":     {`{"b":2}`, `{"a":1,"b":2}`, `{"c":3}`, `{"a":1,"c":3}`},
-		"a large number":        {`{"a":1}`, `{"a":2}`, `{"a":1,"n":9007199254740993}`, `{"a":2,"n":9007199254740993}`},
-		"a row by its name":     {`{"r":[{"name":"甲","n":1},{"name":"乙","n":7}]}`, `{"r":[{"name":"甲","n":1},{"name":"乙","n":70}]}`, `{"r":[{"name":"乙","n":7}]}`, `{"r":[{"n":70,"name":"乙"}]}`},
-		"a row by its place":    {`{"r":[{"n":7,"m":1}]}`, `{"r":[{"n":70,"m":1}]}`, `{"r":[{"n":7}]}`, `{"r":[{"n":70}]}`},
-		"a row that it lacks":   {`{"r":[{"name":"乙","n":7}]}`, `{"r":[{"name":"乙","n":70}]}`, `{"r":[{"name":"甲","n":7}]}`, `{"r":[{"n":7,"name":"甲"}]}`},
-		"a name in a list":      {`{"r":["甲","乙"]}`, `{"r":["甲","己"]}`, `{"r":["乙"]}`, `{"r":["己"]}`},
-		"a longer, other list":  {`{"r":["甲"]}`, `{"r":["甲","乙"]}`, `{"r":["丙"]}`, `{"r":["丙"]}`},
-		"empty is like missing": {`{"a":"","b":1}`, `{"b":2}`, `{"a":"x","b":1}`, `{"a":"x","b":2}`},
+		"the same value":        {before: `{"a":1,"b":2}`, after: `{"a":7,"b":2}`, version: `{"a":1}`, want: `{"a":7}`},
+		"another value stays":   {before: `{"a":1}`, after: `{"a":7}`, version: `{"a":3}`, want: `{"a":3}`},
+		"a cleared field":       {before: `{"a":1,"b":2}`, after: `{"b":2}`, version: `{"a":1,"c":3}`, want: `{"c":3}`},
+		"a forgotten field":     {before: `{"b":2}`, after: `{"a":1,"b":2}`, version: `{"c":3}`, want: `{"a":1,"c":3}`},
+		"a large number":        {before: `{"a":1}`, after: `{"a":2}`, version: `{"a":1,"n":9007199254740993}`, want: `{"a":2,"n":9007199254740993}`},
+		"a row by its name":     {before: `{"r":[{"name":"甲","n":1},{"name":"乙","n":7}]}`, after: `{"r":[{"name":"甲","n":1},{"name":"乙","n":70}]}`, version: `{"r":[{"name":"乙","n":7}]}`, want: `{"r":[{"n":70,"name":"乙"}]}`},
+		"a row by its place":    {before: `{"r":[{"n":7,"m":1}]}`, after: `{"r":[{"n":70,"m":1}]}`, version: `{"r":[{"n":7}]}`, want: `{"r":[{"n":70}]}`},
+		"a row that it lacks":   {before: `{"r":[{"name":"乙","n":7}]}`, after: `{"r":[{"name":"乙","n":70}]}`, version: `{"r":[{"name":"甲","n":7}]}`, want: `{"r":[{"n":7,"name":"甲"}]}`},
+		"a name in a list":      {before: `{"r":["甲","乙"]}`, after: `{"r":["甲","己"]}`, version: `{"r":["乙"]}`, want: `{"r":["己"]}`},
+		"a longer, other list":  {before: `{"r":["甲"]}`, after: `{"r":["甲","乙"]}`, version: `{"r":["丙"]}`, want: `{"r":["丙"]}`},
+		"empty is like missing": {before: `{"a":"","b":1}`, after: `{"b":2}`, version: `{"a":"x","b":1}`, want: `{"a":"x","b":2}`},
 	} {
 		require.Equal(t, c.want, string(patchOf(c.before, c.after).Merge([]byte(c.version))), name)
 	}

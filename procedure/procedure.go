@@ -231,7 +231,7 @@ func (p Procedure) namesStarter(r Role) bool {
 
 func (p Procedure) isRequester(r Role) bool {
 	return slices.ContainsFunc(p.Requesters, func(entry Role) bool {
-		return r == entry || r.Own() && entry == OwnRole(r.Level(), "", nil)
+		return r == entry || (r.Own() && entry == OwnRole(r.Level(), "", nil))
 	})
 }
 

@@ -68,7 +68,8 @@ func TestTheListOverrulesAReason(t *testing.T) {
 		{"抄写水表", refusal.Negative, "refusal.not_found", procedure.Warn},
 	} {
 		found := refusal.Check(refusal.Form{Matter: c.matter, Department: "XW-SWJ", Reason: c.reason}, today, []string{"XW-SWJ"}, list)
-		if i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == c.code }); i < 0 || found[i].Level != c.level {
+		i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == c.code })
+		if i < 0 || found[i].Level != c.level {
 			t.Errorf("%s (%s): %v", c.matter, c.reason, found)
 		}
 	}

@@ -56,7 +56,7 @@ func (p Registered) WithDefaults() Registered {
 	}
 	name, shared := p.Columns[0], slices.Contains(templateRegisters, p.Register)
 	readers, key := ReadersCase, KeyCase
-	if !name.NamesPerson() && !name.LooksPersonal() && (shared || thingTitle.MatchString(name.Title) && !personsList.MatchString(p.Register)) {
+	if !name.NamesPerson() && !name.LooksPersonal() && (shared || (thingTitle.MatchString(name.Title) && !personsList.MatchString(p.Register))) {
 		key = KeyName
 	}
 	if shared && key == KeyName && !slices.ContainsFunc(p.Columns, Column.LooksPersonal) {

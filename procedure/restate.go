@@ -15,7 +15,7 @@ func (e Event) CarriedForm() json.RawMessage {
 		return e.Fields
 	}
 	var p struct{ Amends *struct{} }
-	if e.Type != TaskAnswered && e.Type != CaseCorrected || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || len(e.Fields) == 0 {
+	if (e.Type != TaskAnswered && e.Type != CaseCorrected) || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || len(e.Fields) == 0 {
 		return nil
 	}
 	return e.Fields

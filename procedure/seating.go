@@ -160,7 +160,7 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 				unit = post.Unit
 			}
 			vacant, why, err := s.Check(ctx, h, unit)
-			if err != nil || !vacant && why == "" {
+			if err != nil || (!vacant && why == "") {
 				return &h, err
 			}
 		}

@@ -22,8 +22,10 @@ func (o office) Incumbents(_ context.Context, h Holder, _ string) ([]Person, err
 
 func TestAssign_GoesUpToTheNearestPostWithoutAParty(t *testing.T) {
 	t.Parallel()
-	chair, other := Person{User: "chi", Name: "池 选", Units: []string{"0101"}}, Person{User: "deng", Name: "邓选", Units: []string{"0101"}}
-	clerk, namesake := Person{User: "jin", Name: "金街", Units: []string{"01"}}, Person{User: "chi2", Name: "池选", Units: []string{"01"}}
+	chair := Person{User: "chi", Name: "池 选", Units: []string{"0101"}}
+	other := Person{User: "deng", Name: "邓选", Units: []string{"0101"}}
+	clerk := Person{User: "jin", Name: "金街", Units: []string{"01"}}
+	namesake := Person{User: "chi2", Name: "池选", Units: []string{"01"}}
 	candidate, unit := Party{Kind: "candidate", Name: "池选", Why: "是候选人"}, Party{Kind: "candidate", Unit: "0101"}
 	committee := Holder{Unit: "0101", Role: ElectionCommittee}
 	for name, row := range map[string]struct {
@@ -33,14 +35,14 @@ func TestAssign_GoesUpToTheNearestPostWithoutAParty(t *testing.T) {
 		recused bool
 		to      Role
 	}{
-		"a colleague stays":                {office{ElectionCommittee: {chair, other}}, candidate, Single, false, ""},
-		"a party of another kind stays":    {office{ElectionCommittee: {chair}}, Party{Kind: "accused", User: "chi"}, Single, false, ""},
-		"the only holder, spelt otherwise": {office{ElectionCommittee: {chair}, StreetOffice: {clerk}}, candidate, Single, true, StreetOffice},
-		"a namesake elsewhere is no party": {office{ElectionCommittee: {chair}, StreetOffice: {namesake}}, candidate, Single, true, StreetOffice},
-		"he holds the post above too":      {office{ElectionCommittee: {chair}, StreetOffice: {chair}, StreetHead: {clerk}}, candidate, Single, true, StreetHead},
-		"a whole unit":                     {office{ElectionCommittee: {other}, Supervision: {clerk}}, unit, Single, true, Supervision},
-		"nobody signs twice":               {office{ElectionCommittee: {chair}, StreetOffice: {clerk}, GovernmentOffice: {namesake}}, candidate, All, true, GovernmentOffice},
-		"nobody above":                     {office{ElectionCommittee: {chair}}, candidate, Single, true, ""},
+		"a colleague stays":                {staff: office{ElectionCommittee: {chair, other}}, party: candidate, sign: Single},
+		"a party of another kind stays":    {staff: office{ElectionCommittee: {chair}}, party: Party{Kind: "accused", User: "chi"}, sign: Single},
+		"the only holder, spelt otherwise": {staff: office{ElectionCommittee: {chair}, StreetOffice: {clerk}}, party: candidate, sign: Single, recused: true, to: StreetOffice},
+		"a namesake elsewhere is no party": {staff: office{ElectionCommittee: {chair}, StreetOffice: {namesake}}, party: candidate, sign: Single, recused: true, to: StreetOffice},
+		"he holds the post above too":      {staff: office{ElectionCommittee: {chair}, StreetOffice: {chair}, StreetHead: {clerk}}, party: candidate, sign: Single, recused: true, to: StreetHead},
+		"a whole unit":                     {staff: office{ElectionCommittee: {other}, Supervision: {clerk}}, party: unit, sign: Single, recused: true, to: Supervision},
+		"nobody signs twice":               {staff: office{ElectionCommittee: {chair}, StreetOffice: {clerk}, GovernmentOffice: {namesake}}, party: candidate, sign: All, recused: true, to: GovernmentOffice},
+		"nobody above":                     {staff: office{ElectionCommittee: {chair}}, party: candidate, sign: Single, recused: true},
 	} {
 		s := Seating{Staffing: row.staff, Sign: row.sign, Recusal: NewRecusal(Actor{Unit: "0101"}, false, []PartyKind{"candidate"}, []Party{row.party})}
 		got, err := s.Assign(t.Context(), []Holder{committee}, []Holder{{Unit: "01", Role: StreetOffice}})

@@ -139,7 +139,7 @@ func (p Pending) Say(now time.Time) Sentence {
 
 // isLate reports whether the holder is late. A blocked task is late only if it already has a red card.
 func (p Pending) isLate() bool {
-	return p.Card == CardRed || p.Left != nil && p.Left.Late && !p.Blocked
+	return p.Card == CardRed || (p.Left != nil && p.Left.Late && !p.Blocked)
 }
 
 var endings = map[CaseState]string{
@@ -190,7 +190,8 @@ func (s Situation) describePause() Sentence {
 		w = w.addPlain("等" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
 	case p.Who != "" && p.For != "":
 		w = w.addPlain("等 ").addStrong(p.Who).addPlain(" " + p.For)
-		if i := slices.IndexFunc(s.Open, func(o Pending) bool { return o.Holder.Title() == p.Who && !o.Expected.IsZero() }); i >= 0 {
+		i := slices.IndexFunc(s.Open, func(o Pending) bool { return o.Holder.Title() == p.Who && !o.Expected.IsZero() })
+		if i >= 0 {
 			w = w.addExpectedDay(s.Open[i].Expected, now)
 		}
 	case p.Who != "":

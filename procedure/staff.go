@@ -31,8 +31,8 @@ func (r Role) Includes(post Role) bool {
 	if r == post || !r.IsAllStaff() {
 		return r == post
 	}
-	handlesCases := post.Own() || slices.Contains(Roles(), post) && !slices.Contains(SeparatedRoles(), post)
-	return post == Member || handlesCases && post.Level() == r.Level()
+	handlesCases := post.Own() || (slices.Contains(Roles(), post) && !slices.Contains(SeparatedRoles(), post))
+	return post == Member || (handlesCases && post.Level() == r.Level())
 }
 
 // Starters returns the roles that may file the procedure.

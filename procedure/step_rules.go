@@ -16,7 +16,7 @@ type StepRules struct {
 // ChangedFacts returns the fields that an answer to a stage changes and that earlier entries have settled, also by leaving them empty.
 // before and after are the forms around the answer. A stage that rewrites or judges the whole application has all its rules itself.
 func (r StepRules) ChangedFacts(p Procedure, stage Stage, before, after []byte) []string {
-	if stage.Decides || slices.Contains(stage.Writes, Application) && !stage.Revises() {
+	if stage.Decides || (slices.Contains(stage.Writes, Application) && !stage.Revises()) {
 		return nil
 	}
 	earlier := decodeObject(before)

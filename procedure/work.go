@@ -23,7 +23,10 @@ type Work struct {
 
 // ApplyTo returns item with the work's content, first day, conditions and communities, and with its department if that is set.
 func (w Work) ApplyTo(item ListItem) ListItem {
-	item.Part, item.Start, item.Conditions, item.Communities = w.Content, w.From, w.Conditions, w.Communities
+	item.Part = w.Content
+	item.Start = w.From
+	item.Conditions = w.Conditions
+	item.Communities = w.Communities
 	item.Department = cmp.Or(w.Department, item.Department)
 	return item
 }

@@ -54,7 +54,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		}
 	}
 	for field, value := range form { // several procedures may share one type of form, each with a part of its fields
-		if _, known := schema.Properties[field]; !known && decodeForComparison(value) != nil && !(formField{}).isSameValue(was[field], value) {
+		_, known := schema.Properties[field]
+		if !known && decodeForComparison(value) != nil && !(formField{}).isSameValue(was[field], value) {
 			return Written{}, errMalformed
 		} else if !known && p.Definition != "" && was[field] != nil { // an empty field of the version before a migration
 			delete(form, field)
@@ -71,7 +72,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		if wasEmpty == isEmpty && p.SaysTheSame(field, was[field], form[field]) {
 			continue
 		}
-		fresh := wasEmpty || at.Anew && slices.Contains(at.Asks, field)
+		fresh := wasEmpty || (at.Anew && slices.Contains(at.Asks, field))
 		w.Changed, w.Filled = true, w.Filled && fresh
 	}
 	var err error
@@ -116,7 +117,8 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 	case slices.Contains(p.Computed, field):
 		f.Message = fmt.Sprintf("「%s」由系统记录，不能填写或者更改。", title)
 	case later:
-		f.Code, f.Message = "form.later", fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.firstAskingStage(field)].Title)
+		f.Code = "form.later"
+		f.Message = fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.firstAskingStage(field)].Title)
 	case i >= 0:
 		f.Message = fmt.Sprintf("「%s」已经确定，这里不能更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
 	case slices.Contains(p.Fixed, field):
@@ -130,7 +132,7 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 // isSameValue reports whether sent equals the stored value, was. If was is empty, the field's default counts as equal too.
 func (f formField) isSameValue(was, sent json.RawMessage) bool {
 	old, value := decodeForComparison(was), decodeForComparison(sent)
-	return reflect.DeepEqual(old, value) || old == nil && reflect.DeepEqual(decodeForComparison(f.Default), value)
+	return reflect.DeepEqual(old, value) || (old == nil && reflect.DeepEqual(decodeForComparison(f.Default), value))
 }
 
 // decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become nil, at any depth.

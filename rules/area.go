@@ -12,7 +12,7 @@ func ParseArea(text string, most int64) (area int64, why string) {
 		return 0, "面积须大于零"
 	}
 	whole, part, point := strings.Cut(text, ".")
-	if !allDigits(whole) || point && !allDigits(part) {
+	if !allDigits(whole) || (point && !allDigits(part)) {
 		return 0, "不是数字，只填数字和小数点，如 80.00"
 	}
 	part = strings.TrimRight(part, "0")

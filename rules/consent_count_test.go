@@ -73,13 +73,13 @@ func TestCountKeys(t *testing.T) {
 		area  int64
 	}{
 		"a alone and a with b are two buyers": {
-			byOwner, [][]string{{"1"}, {"2", "3"}, {"4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}}, 24_700},
+			o: byOwner, heads: [][]string{{"1"}, {"2", "3"}, {"4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}}, area: 24_700},
 		"one owner in common joins a chain, but not the developer": {
-			RollOptions{Counting: ByOwner, BuyerKey: AnySharedOwner},
-			[][]string{{"1", "2", "3", "4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}}, 24_700},
+			o:     RollOptions{Counting: ByOwner, BuyerKey: AnySharedOwner},
+			heads: [][]string{{"1", "2", "3", "4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}}, area: 24_700},
 		"parking excluded": {
-			RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true},
-			[][]string{{"1"}, {"2", "3"}, {"4"}, {"5"}, {"D1", "D2"}, {"S1"}}, 23_500},
+			o:     RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true},
+			heads: [][]string{{"1"}, {"2", "3"}, {"4"}, {"5"}, {"D1", "D2"}, {"S1"}}, area: 23_500},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -137,25 +137,25 @@ func TestCountRefuses(t *testing.T) {
 		o     RollOptions
 		code  string
 	}{
-		"no area":                {with(func(u *RollUnit) { u.Area = 0 }), byOwner, CodeUnitArea},
-		"negative area":          {with(func(u *RollUnit) { u.Area = -1 }), byOwner, CodeUnitArea},
-		"negative household":     {with(func(u *RollUnit) { u.Area = -1 }), household, CodeUnitArea},
-		"duplicate":              {with(func(u *RollUnit) { u.Code = "1" }), byOwner, CodeUnitTwice},
-		"duplicate household":    {with(func(u *RollUnit) { u.Code = "1" }), household, CodeUnitTwice},
-		"no code":                {with(func(u *RollUnit) { u.Code = "" }), byOwner, CodeUnitCode},
-		"code with a space":      {with(func(u *RollUnit) { u.Code = "1 " }), byOwner, CodeUnitCode},
-		"no owner":               {with(func(u *RollUnit) { u.Owners = nil }), byOwner, CodeUnitOwner},
-		"no owner, developer":    {with(func(u *RollUnit) { u.Owners, u.Developer = nil, true }), byOwner, CodeUnitOwner},
-		"empty owner":            {with(func(u *RollUnit) { u.Owners = []string{"b", ""} }), byOwner, CodeUnitOwner},
-		"owner with a space":     {with(func(u *RollUnit) { u.Owners = []string{" b"} }), byOwner, CodeUnitOwner},
-		"unknown use":            {with(func(u *RollUnit) { u.Use = "garden" }), byOwner, CodeUnitUse},
-		"parking as a household": {with(func(u *RollUnit) { u.Use = Parking }), household, CodeUnitUse},
-		"developer as resident":  {with(func(u *RollUnit) { u.Developer = true }), RollOptions{Counting: ByResident}, CodeUnitUse},
-		"overflow":               {with(func(u *RollUnit) { u.Area = math.MaxInt64 - 99 }), byOwner, CodeAreaOverflow},
-		"nothing":                {nil, byOwner, CodeRollEmpty},
-		"nothing but parking":    {with(func(u *RollUnit) { u.Use = Parking })[1:], RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true}, CodeRollEmpty},
-		"unknown counting":       {with(func(*RollUnit) {}), RollOptions{Counting: "voter"}, CodeRollOptions},
-		"unknown key":            {with(func(*RollUnit) {}), RollOptions{Counting: ByOwner}, CodeRollOptions},
+		"no area":                {units: with(func(u *RollUnit) { u.Area = 0 }), o: byOwner, code: CodeUnitArea},
+		"negative area":          {units: with(func(u *RollUnit) { u.Area = -1 }), o: byOwner, code: CodeUnitArea},
+		"negative household":     {units: with(func(u *RollUnit) { u.Area = -1 }), o: household, code: CodeUnitArea},
+		"duplicate":              {units: with(func(u *RollUnit) { u.Code = "1" }), o: byOwner, code: CodeUnitTwice},
+		"duplicate household":    {units: with(func(u *RollUnit) { u.Code = "1" }), o: household, code: CodeUnitTwice},
+		"no code":                {units: with(func(u *RollUnit) { u.Code = "" }), o: byOwner, code: CodeUnitCode},
+		"code with a space":      {units: with(func(u *RollUnit) { u.Code = "1 " }), o: byOwner, code: CodeUnitCode},
+		"no owner":               {units: with(func(u *RollUnit) { u.Owners = nil }), o: byOwner, code: CodeUnitOwner},
+		"no owner, developer":    {units: with(func(u *RollUnit) { u.Owners, u.Developer = nil, true }), o: byOwner, code: CodeUnitOwner},
+		"empty owner":            {units: with(func(u *RollUnit) { u.Owners = []string{"b", ""} }), o: byOwner, code: CodeUnitOwner},
+		"owner with a space":     {units: with(func(u *RollUnit) { u.Owners = []string{" b"} }), o: byOwner, code: CodeUnitOwner},
+		"unknown use":            {units: with(func(u *RollUnit) { u.Use = "garden" }), o: byOwner, code: CodeUnitUse},
+		"parking as a household": {units: with(func(u *RollUnit) { u.Use = Parking }), o: household, code: CodeUnitUse},
+		"developer as resident":  {units: with(func(u *RollUnit) { u.Developer = true }), o: RollOptions{Counting: ByResident}, code: CodeUnitUse},
+		"overflow":               {units: with(func(u *RollUnit) { u.Area = math.MaxInt64 - 99 }), o: byOwner, code: CodeAreaOverflow},
+		"nothing":                {units: nil, o: byOwner, code: CodeRollEmpty},
+		"nothing but parking":    {units: with(func(u *RollUnit) { u.Use = Parking })[1:], o: RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true}, code: CodeRollEmpty},
+		"unknown counting":       {units: with(func(*RollUnit) {}), o: RollOptions{Counting: "voter"}, code: CodeRollOptions},
+		"unknown key":            {units: with(func(*RollUnit) {}), o: RollOptions{Counting: ByOwner}, code: CodeRollOptions},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

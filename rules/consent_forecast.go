@@ -112,7 +112,9 @@ func (r ConsentRule) computeNeeds(t Totals) []Need {
 	var needs []Need
 	for _, m := range []Measure{Heads, Area} {
 		n, counted := Need{Measure: m, Left: m.In(t.uncastWeight())}, false
-		all, participants, yes := m.In(t.All), m.In(takesPart), m.In(t.Yes)
+		all := m.In(t.All)
+		participants := m.In(takesPart)
+		yes := m.In(t.Yes)
 		for _, test := range r.Tests {
 			if test.Measure != m {
 				continue

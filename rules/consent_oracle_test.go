@@ -76,7 +76,7 @@ func closeVote(status []int, areas []int64, mode Silent, counting Counting) tall
 			yes.heads += all.heads - takesPart.heads
 			yes.area += all.area - takesPart.area
 			takesPart = all
-		} else if beats(no, yes) && beats(no, abstain) || beats(abstain, yes) && beats(abstain, no) {
+		} else if (beats(no, yes) && beats(no, abstain)) || (beats(abstain, yes) && beats(abstain, no)) {
 			takesPart = all
 		}
 	}
@@ -279,43 +279,43 @@ func TestOracleCatchesWrongFormulas(t *testing.T) {
 		unsound, blunt bool
 		misjudged      bool
 	}{
-		"as it is": {"cc278.special", func(*trial) {}, false, false, false},
-		"certain to pass on those who voted": {"cc278.special", func(x *trial) {
+		"as it is": {rule: "cc278.special", edit: func(*trial) {}},
+		"certain to pass on those who voted": {rule: "cc278.special", edit: func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
 				if _, outcome := r.evaluateTests(t); outcome == Passed {
 					return WillPass
 				}
 				return prospectOf(r, t)
 			}
-		}, true, false, false},
-		"certain to fail when the majority of now is lost": {"cc278.special", func(x *trial) {
+		}, unsound: true},
+		"certain to fail when the majority of now is lost": {rule: "cc278.special", edit: func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
 				if t.castWeight().Heads > 0 && !AtLeast3of4.OK(t.Yes.Heads, t.castWeight().Heads) {
 					return WillFail
 				}
 				return prospectOf(r, t)
 			}
-		}, true, false, false},
-		"heads only": {"lift.jinan2019", func(x *trial) {
+		}, unsound: true},
+		"heads only": {rule: "lift.jinan2019", edit: func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
 				r.Tests = r.Tests[:1]
 				return r.prospect(t)
 			}
-		}, true, true, false},
-		"never certain": {"lift.jinan2019", func(x *trial) {
+		}, unsound: true, blunt: true},
+		"never certain": {rule: "lift.jinan2019", edit: func(x *trial) {
 			x.predict = func(ConsentRule, Totals) Prospect { return Open }
-		}, false, true, false},
-		"certain only when all have voted": {"cc278.ordinary", func(x *trial) {
+		}, blunt: true},
+		"certain only when all have voted": {rule: "cc278.ordinary", edit: func(x *trial) {
 			x.predict = func(r ConsentRule, t Totals) Prospect {
 				if p := prospectOf(r, t); p != WillPass || t.castWeight() == t.All {
 					return p
 				}
 				return Open
 			}
-		}, false, true, false},
-		"at least instead of more than half": {"cc278.ordinary", func(x *trial) {
+		}, blunt: true},
+		"at least instead of more than half": {rule: "cc278.ordinary", edit: func(x *trial) {
 			x.rule.Tests = art278Tests(Ratio{Num: 1, Den: 2})
-		}, true, true, true},
+		}, unsound: true, blunt: true, misjudged: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -21,13 +21,13 @@ func TestExtendable(t *testing.T) {
 		totals     Totals
 		extendable bool
 	}{
-		{special, at(0, 0), true},
-		{special, at(4, 3), true},
-		{special, at(4, 4), false}, // 8 of 12 are two thirds
-		{special, at(0, 12), false},
-		{with(t, special, SilentFollows), at(7, 5), true}, // told of nobody's majority
-		{with(t, named(t, "lift.two_thirds_heads"), SilentFollows), at(0, 0), false},
-		{ConsentRule{ID: "x", Counting: []Counting{ByOwner}, Silent: SilentAbsent, Tests: []ConsentTest{{Key: "k", Measure: Heads, Part: Agreeing, Whole: Everybody, Ratio: AtLeast3of4}}}, at(0, 0), false},
+		{rule: special, totals: at(0, 0), extendable: true},
+		{rule: special, totals: at(4, 3), extendable: true},
+		{rule: special, totals: at(4, 4), extendable: false}, // 8 of 12 are two thirds
+		{rule: special, totals: at(0, 12), extendable: false},
+		{rule: with(t, special, SilentFollows), totals: at(7, 5), extendable: true}, // told of nobody's majority
+		{rule: with(t, named(t, "lift.two_thirds_heads"), SilentFollows), totals: at(0, 0), extendable: false},
+		{rule: ConsentRule{ID: "x", Counting: []Counting{ByOwner}, Silent: SilentAbsent, Tests: []ConsentTest{{Key: "k", Measure: Heads, Part: Agreeing, Whole: Everybody, Ratio: AtLeast3of4}}}, totals: at(0, 0), extendable: false},
 	} {
 		got, err := c.rule.Extendable(c.totals)
 		require.NoError(t, err)

@@ -37,14 +37,14 @@ func (n threshold) evaluate(about string, part, whole int64) ElectionTest {
 // The comparisons of the election of a residents' committee. For its representatives the law says 超过三分之二 here and 三分之二以上 of
 // their ordinary meetings: exactly two thirds are not enough for an election.
 var (
-	thresholdReturned     = threshold{"sc2025.returned", countingRules, Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
-	thresholdVoters       = threshold{"rcl2025.turnout", lawCommittee + "第十九条", MoreThanHalf}
-	thresholdReps         = threshold{"rcl2025.turnout_reps", lawCommittee + "第十九条", MoreThan2of3}
-	thresholdElected      = threshold{"rcl2025.elected", lawCommittee + "第十九条", MoreThanHalf}
-	thresholdSecond       = threshold{"rcl2025.second_ballot", lawCommittee + "第十九条", AtLeast1of3}
-	thresholdRecalled     = threshold{"rcl2025.recalled", lawCommittee + "第二十条", MoreThanHalf}
-	thresholdPetition     = threshold{"rcl2025.recall_petition", lawCommittee + "第二十条", AtLeast1of10}
-	thresholdPetitionReps = threshold{"rcl2025.recall_petition_reps", lawCommittee + "第二十条", AtLeast1of3}
+	thresholdReturned     = threshold{rule: "sc2025.returned", article: countingRules, ratio: Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
+	thresholdVoters       = threshold{rule: "rcl2025.turnout", article: lawCommittee + "第十九条", ratio: MoreThanHalf}
+	thresholdReps         = threshold{rule: "rcl2025.turnout_reps", article: lawCommittee + "第十九条", ratio: MoreThan2of3}
+	thresholdElected      = threshold{rule: "rcl2025.elected", article: lawCommittee + "第十九条", ratio: MoreThanHalf}
+	thresholdSecond       = threshold{rule: "rcl2025.second_ballot", article: lawCommittee + "第十九条", ratio: AtLeast1of3}
+	thresholdRecalled     = threshold{rule: "rcl2025.recalled", article: lawCommittee + "第二十条", ratio: MoreThanHalf}
+	thresholdPetition     = threshold{rule: "rcl2025.recall_petition", article: lawCommittee + "第二十条", ratio: AtLeast1of10}
+	thresholdPetitionReps = threshold{rule: "rcl2025.recall_petition_reps", article: lawCommittee + "第二十条", ratio: AtLeast1of3}
 )
 
 // quorum returns the share that must take part in an election or a recall held in mode m.

@@ -77,7 +77,7 @@ func (p poll) referee() outcome {
 				passed |= 1 << i
 			}
 		}
-		beats := func(i, j int) bool { return votes[i] > votes[j] || votes[i] == votes[j] && p.first[i] > p.first[j] }
+		beats := func(i, j int) bool { return votes[i] > votes[j] || (votes[i] == votes[j] && p.first[i] > p.first[j]) }
 		woman := o == member && p.seats[womanMember] == 0 && sit&p.women == 0
 		in := theOne(passed, func(s people) bool { return p.wins(s, passed, p.seats[o], woman, beats) })
 		stay := theOne(in, func(s people) bool { // who stays is exactly who has no relative before him
@@ -154,7 +154,7 @@ func (p poll) votes(o int) [8]int {
 			if p.seats[q] == 0 {
 				continue
 			}
-			void = void || p.voidAll && paper[q].count() > p.seats[q] || p.dual && paper[q]&seen != 0
+			void = void || (p.voidAll && paper[q].count() > p.seats[q]) || (p.dual && paper[q]&seen != 0)
 			seen |= paper[q]
 		}
 		for i := range 8 {

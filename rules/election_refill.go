@@ -54,7 +54,7 @@ func (e Election) isCandidate(name string) bool {
 func (e Election) isEligible(name string, o Office) bool {
 	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
 		// Of two relatives the one in the higher office stays, so a candidate for a lower office cannot win.
-		return identity.SameName(s.Name, name) || e.areRelatives(s.Name, name) && (s.Sitting || officeRank(s.Office) <= officeRank(o))
+		return identity.SameName(s.Name, name) || (e.areRelatives(s.Name, name) && (s.Sitting || officeRank(s.Office) <= officeRank(o)))
 	})
 	return !seated && !hasName(e.Barred, name) && (o != WomanMember || slices.Contains(e.Women, name))
 }

@@ -21,7 +21,7 @@ func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (a
 	t.Helper()
 	p := load(t, id)
 	for key, f := range p.Figures {
-		if f.Unit != UnitChoice && f.Unit != UnitFlag || strings.HasPrefix(key, "ground_") || slices.Contains(outsideTheRule, key) {
+		if (f.Unit != UnitChoice && f.Unit != UnitFlag) || strings.HasPrefix(key, "ground_") || slices.Contains(outsideTheRule, key) {
 			continue
 		}
 		most := max(int64(len(f.Choices)), 2)

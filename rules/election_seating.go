@@ -21,7 +21,7 @@ func (c *seating) seatIncumbents(o Office) {
 	for _, s := range c.e.Seated {
 		switch {
 		case s.Office != o:
-		case c.isSeated(s.Name) || !s.Sitting && c.isBarred(s.Name):
+		case c.isSeated(s.Name) || (!s.Sitting && c.isBarred(s.Name)):
 			c.left = append(c.left, s)
 		default:
 			c.seated = append(c.seated, s)
@@ -43,9 +43,9 @@ func (c *seating) isBarred(name string) bool {
 
 // wasIneligible reports whether a person was known before this ballot to be unable to sit, and so is not ranked.
 func (c *seating) wasIneligible(name string) bool {
-	return slices.Contains(c.e.BarredBefore, name) || c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
+	return slices.Contains(c.e.BarredBefore, name) || (c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
 		return c.e.areRelatives(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
-	})
+	}))
 }
 
 // isPassedOver reports whether v has withdrawn or died and is therefore left out when passed, the people with enough votes, are ranked.

@@ -62,12 +62,12 @@ func TestWomanFirst(t *testing.T) {
 		elected []string
 		revote  []string
 	}{
-		"she has as many votes as a man at the cut": {[]any{"A", 1000, "B", 900, "C", 800, "E", 800}, []string{"E"}, []string{"E", "A", "B"}, nil},
-		"two women compete for her seat":            {[]any{"A", 1000, "B", 950, "C", 900, "E", 760, "F", 760}, []string{"E", "F"}, []string{"A", "B"}, []string{"E", "F"}},
-		"two women and no men at the cut":           {[]any{"A", 1000, "B", 950, "E", 760, "F", 760}, []string{"E", "F"}, []string{"A", "B"}, []string{"E", "F"}},
-		"two women and a man for two seats":         {[]any{"A", 1000, "B", 760, "E", 760, "F", 760}, []string{"E", "F"}, []string{"A"}, []string{"B", "E", "F"}},
-		"the seats that are left are tied":          {[]any{"A", 1000, "B", 900, "C", 900, "E", 760}, []string{"E"}, []string{"E", "A"}, []string{"B", "C"}},
-		"both women get in anyway":                  {[]any{"A", 900, "E", 800, "F", 800, "B", 700}, []string{"E", "F"}, []string{"A", "E", "F"}, nil},
+		"she has as many votes as a man at the cut": {members: []any{"A", 1000, "B", 900, "C", 800, "E", 800}, women: []string{"E"}, elected: []string{"E", "A", "B"}, revote: nil},
+		"two women compete for her seat":            {members: []any{"A", 1000, "B", 950, "C", 900, "E", 760, "F", 760}, women: []string{"E", "F"}, elected: []string{"A", "B"}, revote: []string{"E", "F"}},
+		"two women and no men at the cut":           {members: []any{"A", 1000, "B", 950, "E", 760, "F", 760}, women: []string{"E", "F"}, elected: []string{"A", "B"}, revote: []string{"E", "F"}},
+		"two women and a man for two seats":         {members: []any{"A", 1000, "B", 760, "E", 760, "F", 760}, women: []string{"E", "F"}, elected: []string{"A"}, revote: []string{"B", "E", "F"}},
+		"the seats that are left are tied":          {members: []any{"A", 1000, "B", 900, "C", 900, "E", 760}, women: []string{"E"}, elected: []string{"E", "A"}, revote: []string{"B", "C"}},
+		"both women get in anyway":                  {members: []any{"A", 900, "E", 800, "F", 800, "B", 700}, women: []string{"E", "F"}, elected: []string{"A", "E", "F"}, revote: nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -20,7 +20,10 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 		return Election{}, false
 	}
 	second = e
-	second.Second, second.Seated, second.Contests, second.Runners = true, r.Seated, nil, nil
+	second.Second = true
+	second.Seated = r.Seated
+	second.Contests = nil
+	second.Runners = nil
 	for _, o := range CommitteeOffices() {
 		var open, women int64
 		var stand []Votes

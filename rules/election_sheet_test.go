@@ -33,21 +33,21 @@ func TestSheetFaults(t *testing.T) {
 		code    string
 		article string
 	}{
-		"more returned than issued": {func(s *CountSheet) { s.Returned = 1511 }, CodeSheetReturned, countingRules},
-		"more issued than signed":   {func(s *CountSheet) { s.Issued = 1521 }, CodeSheetIssued, "城市居民委员会组织法（2025年修订）第十九条"},
-		"more signed than voters":   {func(s *CountSheet) { s.SignedIn = 2401 }, CodeSheetIssued, "城市居民委员会组织法（2025年修订）第十七条"},
-		"more issued than voters":   {func(s *CountSheet) { s.SignedIn, s.Issued = 0, 2401 }, CodeSheetIssued, "城市居民委员会组织法（2025年修订）第十七条"},
-		"more void than returned":   {func(s *CountSheet) { s.Offices[1].Void = 1451 }, CodeSheetParts, countingRules},
-		"one mark too many":         {func(s *CountSheet) { s.Offices[1].Votes[3].For = 51 }, CodeSheetMarks, countingRules},
-		"more votes than ballots":   {func(s *CountSheet) { s.Offices[1].Votes = votes("A", 1351) }, CodeSheetVotes, "城市居民委员会组织法（2025年修订）第十九条"},
-		"for and against together":  {func(s *CountSheet) { s.Offices[0].Votes[0].Against = 591 }, CodeSheetVotes, "城市居民委员会组织法（2025年修订）第十九条"},
-		"a name twice":              {func(s *CountSheet) { s.Offices[0].Votes[1].Name = "P" }, CodeSheetNames, "城市居民委员会组织法（2025年修订）第十九条"},
-		"no name":                   {func(s *CountSheet) { s.Offices[0].Votes[1].Name = " " }, CodeSheetNames, "城市居民委员会组织法（2025年修订）第十九条"},
-		"an office is missing":      {func(s *CountSheet) { s.Offices = s.Offices[:1] }, CodeSheetOffices, "城市居民委员会组织法（2025年修订）第十九条"},
-		"an office too many":        {func(s *CountSheet) { s.Offices = append(s.Offices, office(ViceChair)) }, CodeSheetOffices, "城市居民委员会组织法（2025年修订）第十九条"},
-		"an office twice":           {func(s *CountSheet) { s.Offices = append(s.Offices, s.Offices[0]) }, CodeSheetOffices, "城市居民委员会组织法（2025年修订）第十九条"},
-		"below zero":                {func(s *CountSheet) { s.Offices[0].Blank = -1 }, CodeSheetNumber, "计票单"},
-		"beyond any community":      {func(s *CountSheet) { s.Offices[0].Votes[0].For = math.MaxInt64 }, CodeSheetNumber, "计票单"},
+		"more returned than issued": {edit: func(s *CountSheet) { s.Returned = 1511 }, code: CodeSheetReturned, article: countingRules},
+		"more issued than signed":   {edit: func(s *CountSheet) { s.Issued = 1521 }, code: CodeSheetIssued, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"more signed than voters":   {edit: func(s *CountSheet) { s.SignedIn = 2401 }, code: CodeSheetIssued, article: "城市居民委员会组织法（2025年修订）第十七条"},
+		"more issued than voters":   {edit: func(s *CountSheet) { s.SignedIn, s.Issued = 0, 2401 }, code: CodeSheetIssued, article: "城市居民委员会组织法（2025年修订）第十七条"},
+		"more void than returned":   {edit: func(s *CountSheet) { s.Offices[1].Void = 1451 }, code: CodeSheetParts, article: countingRules},
+		"one mark too many":         {edit: func(s *CountSheet) { s.Offices[1].Votes[3].For = 51 }, code: CodeSheetMarks, article: countingRules},
+		"more votes than ballots":   {edit: func(s *CountSheet) { s.Offices[1].Votes = votes("A", 1351) }, code: CodeSheetVotes, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"for and against together":  {edit: func(s *CountSheet) { s.Offices[0].Votes[0].Against = 591 }, code: CodeSheetVotes, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"a name twice":              {edit: func(s *CountSheet) { s.Offices[0].Votes[1].Name = "P" }, code: CodeSheetNames, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"no name":                   {edit: func(s *CountSheet) { s.Offices[0].Votes[1].Name = " " }, code: CodeSheetNames, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"an office is missing":      {edit: func(s *CountSheet) { s.Offices = s.Offices[:1] }, code: CodeSheetOffices, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"an office too many":        {edit: func(s *CountSheet) { s.Offices = append(s.Offices, office(ViceChair)) }, code: CodeSheetOffices, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"an office twice":           {edit: func(s *CountSheet) { s.Offices = append(s.Offices, s.Offices[0]) }, code: CodeSheetOffices, article: "城市居民委员会组织法（2025年修订）第十九条"},
+		"below zero":                {edit: func(s *CountSheet) { s.Offices[0].Blank = -1 }, code: CodeSheetNumber, article: "计票单"},
+		"beyond any community":      {edit: func(s *CountSheet) { s.Offices[0].Votes[0].For = math.MaxInt64 }, code: CodeSheetNumber, article: "计票单"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -87,22 +87,22 @@ func TestElectionFaults(t *testing.T) {
 		code string
 		says string
 	}{
-		"as many as seats":      {func(e *Election) { e.Contests[0].Candidates = []string{"A"} }, CodeElection, "第十八条"},
-		"two too many for one":  {func(e *Election) { e.Contests[0].Candidates = []string{"A", "B", "X"} }, CodeElection, "先预选"},
-		"three for one vice":    {func(e *Election) { e.Contests[1].Candidates = []string{"C", "D", "X"} }, CodeElection, "先预选"},
-		"negative voters":       {func(e *Election) { e.Voters = -1 }, CodeElection, "有选举权的人数"},
-		"too many seats":        {func(e *Election) { e.Contests[0].Seats = math.MaxInt64 }, CodeElection, "无效"},
-		"four more for members": {func(e *Election) { e.Contests[2].Candidates = append(e.Contests[2].Candidates, "K") }, CodeElection, "最多可以多 3 人"},
-		"in two offices":        {func(e *Election) { e.Contests[1].Candidates[0] = "A" }, CodeSheetNames, "A已是主任候选人"},
-		"no name":               {func(e *Election) { e.Contests[1].Candidates[0] = "" }, CodeSheetNames, "缺少姓名"},
-		"a committee of four":   {func(e *Election) { e.Contests[2].Seats, e.Contests[2].Candidates = 2, []string{"E", "F", "G"} }, CodeElection, "应为 5 至 9 人"},
-		"a committee of ten":    {func(e *Election) { e.Seated = make([]Seated, 5) }, CodeElection, "共 10 人"},
-		"no mode":               {func(e *Election) { e.Mode = "" }, CodeElection, "选举方式"},
-		"no contest":            {func(e *Election) { e.Contests = nil }, CodeElection, "没有要选举的职务"},
-		"no seat":               {func(e *Election) { e.Contests[0].Seats = 0 }, CodeElection, "应选名额 0"},
-		"an office twice":       {func(e *Election) { e.Contests[1].Office = Chair }, CodeElection, "给出了两次"},
-		"an unknown office":     {func(e *Election) { e.Contests[0].Office = PartyMember }, CodeElection, "无效"},
-		"too many voters":       {func(e *Election) { e.Voters = math.MaxInt64 }, CodeElection, "有选举权的人数"},
+		"as many as seats":      {edit: func(e *Election) { e.Contests[0].Candidates = []string{"A"} }, code: CodeElection, says: "第十八条"},
+		"two too many for one":  {edit: func(e *Election) { e.Contests[0].Candidates = []string{"A", "B", "X"} }, code: CodeElection, says: "先预选"},
+		"three for one vice":    {edit: func(e *Election) { e.Contests[1].Candidates = []string{"C", "D", "X"} }, code: CodeElection, says: "先预选"},
+		"negative voters":       {edit: func(e *Election) { e.Voters = -1 }, code: CodeElection, says: "有选举权的人数"},
+		"too many seats":        {edit: func(e *Election) { e.Contests[0].Seats = math.MaxInt64 }, code: CodeElection, says: "无效"},
+		"four more for members": {edit: func(e *Election) { e.Contests[2].Candidates = append(e.Contests[2].Candidates, "K") }, code: CodeElection, says: "最多可以多 3 人"},
+		"in two offices":        {edit: func(e *Election) { e.Contests[1].Candidates[0] = "A" }, code: CodeSheetNames, says: "A已是主任候选人"},
+		"no name":               {edit: func(e *Election) { e.Contests[1].Candidates[0] = "" }, code: CodeSheetNames, says: "缺少姓名"},
+		"a committee of four":   {edit: func(e *Election) { e.Contests[2].Seats, e.Contests[2].Candidates = 2, []string{"E", "F", "G"} }, code: CodeElection, says: "应为 5 至 9 人"},
+		"a committee of ten":    {edit: func(e *Election) { e.Seated = make([]Seated, 5) }, code: CodeElection, says: "共 10 人"},
+		"no mode":               {edit: func(e *Election) { e.Mode = "" }, code: CodeElection, says: "选举方式"},
+		"no contest":            {edit: func(e *Election) { e.Contests = nil }, code: CodeElection, says: "没有要选举的职务"},
+		"no seat":               {edit: func(e *Election) { e.Contests[0].Seats = 0 }, code: CodeElection, says: "应选名额 0"},
+		"an office twice":       {edit: func(e *Election) { e.Contests[1].Office = Chair }, code: CodeElection, says: "给出了两次"},
+		"an unknown office":     {edit: func(e *Election) { e.Contests[0].Office = PartyMember }, code: CodeElection, says: "无效"},
+		"too many voters":       {edit: func(e *Election) { e.Voters = math.MaxInt64 }, code: CodeElection, says: "有选举权的人数"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -141,12 +141,12 @@ func TestBallots(t *testing.T) {
 		chair OfficeCount
 		parts OfficeCount
 	}{
-		"each office for itself": {ElectionRule{}, OfficeCount{Office: Chair, Blank: 1, Votes: votes("P", 3)},
-			OfficeCount{Office: Member, Void: 1, Blank: 1, Votes: votes("A", 2, "B", 1, "P", 1)}},
-		"too many names void the ballot": {ElectionRule{OvermarkVoidsAll: true}, OfficeCount{Office: Chair, Void: 1, Blank: 1, Votes: votes("P", 2)},
-			OfficeCount{Office: Member, Void: 1, Blank: 1, Votes: votes("A", 2, "B", 1, "P", 1)}},
-		"two offices void the ballot": {ElectionRule{DualVoidsAll: true}, OfficeCount{Office: Chair, Void: 1, Blank: 1, Votes: votes("P", 2)},
-			OfficeCount{Office: Member, Void: 2, Blank: 1, Votes: votes("A", 1, "B", 1)}},
+		"each office for itself": {rule: ElectionRule{}, chair: OfficeCount{Office: Chair, Blank: 1, Votes: votes("P", 3)},
+			parts: OfficeCount{Office: Member, Void: 1, Blank: 1, Votes: votes("A", 2, "B", 1, "P", 1)}},
+		"too many names void the ballot": {rule: ElectionRule{OvermarkVoidsAll: true}, chair: OfficeCount{Office: Chair, Void: 1, Blank: 1, Votes: votes("P", 2)},
+			parts: OfficeCount{Office: Member, Void: 1, Blank: 1, Votes: votes("A", 2, "B", 1, "P", 1)}},
+		"two offices void the ballot": {rule: ElectionRule{DualVoidsAll: true}, chair: OfficeCount{Office: Chair, Void: 1, Blank: 1, Votes: votes("P", 2)},
+			parts: OfficeCount{Office: Member, Void: 2, Blank: 1, Votes: votes("A", 1, "B", 1)}},
 	} {
 		e.Rule = tc.rule
 		require.Equal(t, CountSheet{Returned: 4, Offices: []OfficeCount{tc.chair, tc.parts}}, e.Tally(ballots), name)

@@ -28,7 +28,9 @@ func TestOfficeResult_SaysWhoSitsWhatIsOpenAndWhoGaveWay(t *testing.T) {
 
 func TestElectionResult_SaysWhoStaysAndWhoLeads(t *testing.T) {
 	t.Parallel()
-	chair, vice, sitting := Seated{Name: "甲", Office: Chair}, Seated{Name: "乙", Office: ViceChair}, Seated{Name: "丙", Sitting: true}
+	chair := Seated{Name: "甲", Office: Chair}
+	vice := Seated{Name: "乙", Office: ViceChair}
+	sitting := Seated{Name: "丙", Sitting: true}
 	for _, tc := range []struct {
 		result ElectionResult
 		ends   string
@@ -47,7 +49,7 @@ func TestElectionResult_SaysWhoStaysAndWhoLeads(t *testing.T) {
 
 func TestQuorum_IsRequiredOfASecondBallotOnlyByTheLocalRule(t *testing.T) {
 	t.Parallel()
-	for _, tc := range []struct{ second, rule, required bool }{{false, false, true}, {true, false, false}, {true, true, true}} {
+	for _, tc := range []struct{ second, rule, required bool }{{second: false, rule: false, required: true}, {second: true, rule: false, required: false}, {second: true, rule: true, required: true}} {
 		e := Election{Mode: AllVoters, Voters: 1000, Second: tc.second, Rule: ElectionRule{SecondQuorum: tc.rule}}
 		for returned, passes := range map[int64]bool{500: false, 501: true} {
 			test, required := e.Quorum(CountSheet{Returned: returned})

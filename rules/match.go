@@ -101,8 +101,9 @@ func Of(hits []Hit, kind ItemKind) []Hit {
 func matchItem(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	h := Hit{Item: item}
 	for _, word := range decisiveWords(item) {
-		if key := strings.Join(splitIntoRuns(word), ""); !slices.Contains(h.Words, word) &&
-			(containsAffirmed(parts, key) || item.Kind == Negative && isMeasure(key) && setsTarget(parts, key)) {
+		key := strings.Join(splitIntoRuns(word), "")
+		if !slices.Contains(h.Words, word) &&
+			(containsAffirmed(parts, key) || (item.Kind == Negative && isMeasure(key) && setsTarget(parts, key))) {
 			h.Words = append(h.Words, word)
 		}
 	}

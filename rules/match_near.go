@@ -85,7 +85,7 @@ func nearHit(item Item, given []string) (Hit, bool) {
 // or it has synonyms.
 func isDistinctive(phrase string) bool {
 	phrase = strings.ToLower(phrase)
-	return !slices.Contains(commonWords, phrase) && !slices.Contains(vagueWords, phrase) ||
+	return (!slices.Contains(commonWords, phrase) && !slices.Contains(vagueWords, phrase)) ||
 		slices.ContainsFunc(synonyms, func(group []string) bool { return slices.Contains(group, phrase) })
 }
 
@@ -108,7 +108,7 @@ func tokenize(parts []string) []string {
 		for rest != "" {
 			token := nextToken(rest)
 			rest = rest[len(token):]
-			if isStop, known := vocabulary[token]; known && isStop || strings.TrimFunc(token, unicode.IsDigit) == "" {
+			if isStop, known := vocabulary[token]; (known && isStop) || strings.TrimFunc(token, unicode.IsDigit) == "" {
 				token = ""
 			}
 			out = append(out, token)

@@ -97,7 +97,7 @@ func oracle(item Item, text string) bool {
 	plain := func(s string) []rune {
 		var out []rune
 		for _, r := range strings.ToLower(s) {
-			if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || r >= 0x4E00 && r <= 0x9FFF {
+			if (r >= 'a' && r <= 'z') || (r >= '0' && r <= '9') || (r >= 0x4E00 && r <= 0x9FFF) {
 				out = append(out, r)
 			}
 		}

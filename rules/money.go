@@ -65,7 +65,7 @@ func YuanReadings(typed string) (all []int64) {
 			return nil
 		}
 		add(number[:last], number[last+1:], unit)
-		if number[last] != '.' || len(number)-last == 4 && !strings.Contains(number, ",") && number[0] != '0' { // a point may group thousands
+		if number[last] != '.' || (len(number)-last == 4 && !strings.Contains(number, ",") && number[0] != '0') { // a point may group thousands
 			add(number, "", unit)
 		}
 	}
@@ -110,7 +110,9 @@ func CapitalYuan(fen int64) string {
 	if fen < 0 {
 		text, n = text+"负", -n
 	}
-	yuan, jiao, rest := n/100, n/10%10, n%10
+	yuan := n / 100
+	jiao := n / 10 % 10
+	rest := n % 10
 	if yuan > 0 || n == 0 {
 		text += capitalNumber(yuan) + "元"
 	}

@@ -37,7 +37,7 @@ func (d District) File() ([]byte, error) {
 func (d District) Import(raw []byte) (District, error) {
 	raw = bytes.TrimPrefix(raw, []byte("\ufeff"))
 	var head struct{ Format, ID string }
-	if err := json.Unmarshal(raw, &head); err != nil || head.Format == "" && head.ID == "" {
+	if err := json.Unmarshal(raw, &head); err != nil || (head.Format == "" && head.ID == "") {
 		return d, newError(CodePackInvalid, "这不是规则包文件：请选择从本页导出的 .json 文件")
 	}
 	if head.Format == "" {

@@ -95,7 +95,9 @@ func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 	}
 	for key, own := range layers[i].Figures[p.ID] {
 		f := p.Figures[key]
-		f.Value, f.Fixed, f.Source = own.Value, own.Fixed, own.Source
+		f.Value = own.Value
+		f.Fixed = own.Fixed
+		f.Source = own.Source
 		if own.Least != nil {
 			f.Least = new(*own.Least)
 		}

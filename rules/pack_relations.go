@@ -16,27 +16,27 @@ type figureOrder struct {
 // figureOrders are the relations between the figures of a pack without which its procedure cannot run. The planned days of an election count
 // back from the election day, so an earlier step has the larger figure.
 var figureOrders = map[string][]figureOrder{
-	"local.xw.admission": {{"hearing", "decision", false}},
+	"local.xw.admission": {{small: "hearing", large: "decision", equal: false}},
 	"local.xw.election": {
-		{"organisers_least", "organisers_most", true}, {"term_reminder", "term_listed", true},
-		{"plan_audit", "plan_programme", true}, {"plan_committee", "plan_audit", false}, {"plan_method", "plan_committee", false},
-		{"plan_registration_from", "plan_method", false}, {"plan_registration_to", "plan_registration_from", true},
-		{"plan_roll", "plan_registration_to", false}, {"plan_nomination_from", "plan_roll", false},
-		{"plan_nomination_to", "plan_nomination_from", true}, {"plan_vetting", "plan_nomination_to", false},
-		{"plan_nominees", "plan_vetting", true}, {"plan_preselection", "plan_nominees", false}, {"plan_final", "plan_preselection", false},
-		{"plan_candidates_meeting", "plan_final", false}, {"plan_place", "plan_nominees", true}, {"plan_proxies", "plan_nominees", true},
-		{"roll_notice", "plan_roll", true}, {"nominees_notice", "plan_nominees", true}, {"final_notice", "plan_final", true},
-		{"place_notice", "plan_place", true}, {"proxies_notice", "plan_proxies", true}, {"stand_down", "plan_final", true},
+		{small: "organisers_least", large: "organisers_most", equal: true}, {small: "term_reminder", large: "term_listed", equal: true},
+		{small: "plan_audit", large: "plan_programme", equal: true}, {small: "plan_committee", large: "plan_audit", equal: false}, {small: "plan_method", large: "plan_committee", equal: false},
+		{small: "plan_registration_from", large: "plan_method", equal: false}, {small: "plan_registration_to", large: "plan_registration_from", equal: true},
+		{small: "plan_roll", large: "plan_registration_to", equal: false}, {small: "plan_nomination_from", large: "plan_roll", equal: false},
+		{small: "plan_nomination_to", large: "plan_nomination_from", equal: true}, {small: "plan_vetting", large: "plan_nomination_to", equal: false},
+		{small: "plan_nominees", large: "plan_vetting", equal: true}, {small: "plan_preselection", large: "plan_nominees", equal: false}, {small: "plan_final", large: "plan_preselection", equal: false},
+		{small: "plan_candidates_meeting", large: "plan_final", equal: false}, {small: "plan_place", large: "plan_nominees", equal: true}, {small: "plan_proxies", large: "plan_nominees", equal: true},
+		{small: "roll_notice", large: "plan_roll", equal: true}, {small: "nominees_notice", large: "plan_nominees", equal: true}, {small: "final_notice", large: "plan_final", equal: true},
+		{small: "place_notice", large: "plan_place", equal: true}, {small: "proxies_notice", large: "plan_proxies", equal: true}, {small: "stand_down", large: "plan_final", equal: true},
 	},
 	"purchase": {
-		{PurchaseLimit, TenderThreshold, false}, {"term", "term_long", true},
-		{"talks_documents", "talks_window", false}, {"talks_change", "talks_window", false},
-		{"tender_price_weight", "price_weight", true}, {"talks_price_weight", "price_weight", true}, {"price_weight", "talks_price_weight_most", true},
-		{"tier2_from", "tier3_from", false}, {"tier3_from", PurchaseLimit, false},
-		{"tier1_approver", "tier2_approver", true}, {"tier2_approver", "tier3_approver", true},
-		{"tier1_quotes", "tier2_quotes", true}, {"tier2_quotes", "tier3_quotes", true},
+		{small: PurchaseLimit, large: TenderThreshold, equal: false}, {small: "term", large: "term_long", equal: true},
+		{small: "talks_documents", large: "talks_window", equal: false}, {small: "talks_change", large: "talks_window", equal: false},
+		{small: "tender_price_weight", large: "price_weight", equal: true}, {small: "talks_price_weight", large: "price_weight", equal: true}, {small: "price_weight", large: "talks_price_weight_most", equal: true},
+		{small: "tier2_from", large: "tier3_from", equal: false}, {small: "tier3_from", large: PurchaseLimit, equal: false},
+		{small: "tier1_approver", large: "tier2_approver", equal: true}, {small: "tier2_approver", large: "tier3_approver", equal: true},
+		{small: "tier1_quotes", large: "tier2_quotes", equal: true}, {small: "tier2_quotes", large: "tier3_quotes", equal: true},
 	},
-	"grant": {{"change", "window", false}},
+	"grant": {{small: "change", large: "window", equal: false}},
 }
 
 // figureTotal requires that some figures add up to at most 100, or to exactly 100.
@@ -74,10 +74,12 @@ func (p Pack) contradictions() (found []Objection) {
 	}
 	for _, o := range figureOrders[p.ID] {
 		small, large := p.Figures[o.small], p.Figures[o.large]
-		if small.Value < large.Value || o.equal && small.Value == large.Value {
+		if small.Value < large.Value || (o.equal && small.Value == large.Value) {
 			continue
 		}
-		below, above, key := "须少于", "须多于", o.small
+		below := "须少于"
+		above := "须多于"
+		key := o.small
 		if o.equal {
 			below, above = "不得多于", "不得少于"
 		}

@@ -70,14 +70,14 @@ type PartyResult struct {
 }
 
 var (
-	partyQuorum            = threshold{"party2020.quorum", lawParty, AtLeast4of5}
-	partyReturned          = threshold{"party2020.returned", lawParty, Ratio{Num: 1, Den: 1}}
-	partyMargin            = threshold{"party2020.margin", lawParty, AtLeast1of5}
-	partyMajorityOfDue     = threshold{"party2020.elected_due", lawParty, MoreThanHalf}
-	partyMajorityOfPresent = threshold{"party2020.elected_present", lawParty, MoreThanHalf}
-	partyFewerSeats        = threshold{"party2020.fewer_seats", lawParty, AtLeastHalf}
-	branchAttendance       = threshold{"branch2018.attendance", lawBranch, AtLeastHalf}
-	branchMajority         = threshold{"branch2018.decision", lawBranch, MoreThanHalf}
+	partyQuorum            = threshold{rule: "party2020.quorum", article: lawParty, ratio: AtLeast4of5}
+	partyReturned          = threshold{rule: "party2020.returned", article: lawParty, ratio: Ratio{Num: 1, Den: 1}}
+	partyMargin            = threshold{rule: "party2020.margin", article: lawParty, ratio: AtLeast1of5}
+	partyMajorityOfDue     = threshold{rule: "party2020.elected_due", article: lawParty, ratio: MoreThanHalf}
+	partyMajorityOfPresent = threshold{rule: "party2020.elected_present", article: lawParty, ratio: MoreThanHalf}
+	partyFewerSeats        = threshold{rule: "party2020.fewer_seats", article: lawParty, ratio: AtLeastHalf}
+	branchAttendance       = threshold{rule: "branch2018.attendance", article: lawBranch, ratio: AtLeastHalf}
+	branchMajority         = threshold{rule: "branch2018.decision", article: lawBranch, ratio: MoreThanHalf}
 )
 
 // validate refuses a number of members or seats that is out of range, and an unknown majority base.
@@ -195,7 +195,8 @@ func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState 
 // a majority only of the members present, not of all who should attend. Both are sorted by votes. It adds the comparisons to r.
 func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, confirm []Votes) {
 	for _, v := range s.Offices[0].Votes {
-		due, present := partyMajorityOfDue.evaluate(v.Name, v.For, e.Due), partyMajorityOfPresent.evaluate(v.Name, v.For, s.SignedIn)
+		due := partyMajorityOfDue.evaluate(v.Name, v.For, e.Due)
+		present := partyMajorityOfPresent.evaluate(v.Name, v.For, s.SignedIn)
 		passes := due.Pass
 		if e.Rule.Base != MajorityPresent {
 			r.Tests = append(r.Tests, due)

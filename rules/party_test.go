@@ -87,18 +87,18 @@ func TestPartySheets(t *testing.T) {
 		confirm       []string
 		next          ElectionNext
 	}{
-		"exactly four fifths": {50, 5, meeting(40, 40, "A", 38, "B", 36, "C", 35, "D", 30, "E", 26, "F", 20), ElectionValid,
-			result{[]string{"A", "B", "C", "D", "E"}, nil}, result{[]string{"A", "B", "C", "D", "E"}, nil}, nil, NextCompleted},
-		"one short of four fifths": {50, 5, meeting(39, 39), ElectionTooFew, result{[]string{}, nil}, result{[]string{}, nil}, nil, NextAnew},
-		"more ballots than voters": {50, 5, meeting(42, 43), ElectionVoid, result{[]string{}, nil}, result{[]string{}, nil}, nil, NextAnew},
-		"the two bases differ": {46, 5, meeting(40, 39, "A", 37, "B", 35, "C", 33, "D", 24, "E", 22, "F", 15), ElectionValid,
-			result{[]string{"A", "B", "C", "D"}, nil}, result{[]string{"A", "B", "C", "D", "E"}, nil}, []string{"E"}, NextSuperior},
-		"a tie for the last seat": {30, 3, meeting(28, 28, "A", 27, "B", 24, "C", 16, "D", 16), ElectionValid,
-			result{[]string{"A", "B"}, []string{"C", "D"}}, result{[]string{"A", "B"}, []string{"C", "D"}}, nil, NextRevote},
-		"a shortage": {40, 5, meeting(35, 35, "A", 34, "B", 33, "C", 30, "D", 17, "E", 16, "F", 15), ElectionValid,
-			result{[]string{"A", "B", "C"}, nil}, result{[]string{"A", "B", "C"}, nil}, nil, NextSecond},
-		"a tie among those to confirm": {46, 3, meeting(40, 40, "A", 37, "B", 35, "C", 22, "D", 22), ElectionValid,
-			result{[]string{"A", "B"}, nil}, result{[]string{"A", "B"}, []string{"C", "D"}}, []string{"C", "D"}, NextSuperior},
+		"exactly four fifths": {due: 50, seats: 5, sheet: meeting(40, 40, "A", 38, "B", 36, "C", 35, "D", 30, "E", 26, "F", 20), state: ElectionValid,
+			due2: result{[]string{"A", "B", "C", "D", "E"}, nil}, present: result{[]string{"A", "B", "C", "D", "E"}, nil}, next: NextCompleted},
+		"one short of four fifths": {due: 50, seats: 5, sheet: meeting(39, 39), state: ElectionTooFew, due2: result{[]string{}, nil}, present: result{[]string{}, nil}, next: NextAnew},
+		"more ballots than voters": {due: 50, seats: 5, sheet: meeting(42, 43), state: ElectionVoid, due2: result{[]string{}, nil}, present: result{[]string{}, nil}, next: NextAnew},
+		"the two bases differ": {due: 46, seats: 5, sheet: meeting(40, 39, "A", 37, "B", 35, "C", 33, "D", 24, "E", 22, "F", 15), state: ElectionValid,
+			due2: result{[]string{"A", "B", "C", "D"}, nil}, present: result{[]string{"A", "B", "C", "D", "E"}, nil}, confirm: []string{"E"}, next: NextSuperior},
+		"a tie for the last seat": {due: 30, seats: 3, sheet: meeting(28, 28, "A", 27, "B", 24, "C", 16, "D", 16), state: ElectionValid,
+			due2: result{[]string{"A", "B"}, []string{"C", "D"}}, present: result{[]string{"A", "B"}, []string{"C", "D"}}, next: NextRevote},
+		"a shortage": {due: 40, seats: 5, sheet: meeting(35, 35, "A", 34, "B", 33, "C", 30, "D", 17, "E", 16, "F", 15), state: ElectionValid,
+			due2: result{[]string{"A", "B", "C"}, nil}, present: result{[]string{"A", "B", "C"}, nil}, next: NextSecond},
+		"a tie among those to confirm": {due: 46, seats: 3, sheet: meeting(40, 40, "A", 37, "B", 35, "C", 22, "D", 22), state: ElectionValid,
+			due2: result{[]string{"A", "B"}, nil}, present: result{[]string{"A", "B"}, []string{"C", "D"}}, confirm: []string{"C", "D"}, next: NextSuperior},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

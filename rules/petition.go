@@ -22,7 +22,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 	for _, m := range []struct {
 		name        string
 		part, whole int64
-	}{{"人数", p.Signed.Heads, p.All.Heads}, {"面积", p.Signed.Area, p.All.Area}} {
+	}{{name: "人数", part: p.Signed.Heads, whole: p.All.Heads}, {name: "面积", part: p.Signed.Area, whole: p.All.Area}} {
 		switch {
 		case m.whole <= 0:
 			return PetitionVerdict{}, newError(CodePetition, "全体业主的%s须大于零", m.name)
@@ -33,7 +33,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 		}
 	}
 	v := PetitionVerdict{Heads: AtLeast1of5.OK(p.Signed.Heads, p.All.Heads), Area: AtLeast1of5.OK(p.Signed.Area, p.All.Area)}
-	v.Met = v.Heads && v.Area || either && (v.Heads || v.Area)
+	v.Met = (v.Heads && v.Area) || (either && (v.Heads || v.Area))
 	want := "人数和面积都须达到 20%"
 	if either {
 		want = "人数或者面积有一项达到 20% 即可"

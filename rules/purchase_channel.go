@@ -178,7 +178,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 	if kept < 0 || small < 0 || small > kept || kept > budget {
 		return newError(CodeReserve, "预留金额无效：小微企业的份额在中小企业的份额之内，两者都不超过预算")
 	}
-	if strings.TrimSpace(why) != "" || kept >= want.Least && small >= want.Small {
+	if strings.TrimSpace(why) != "" || (kept >= want.Least && small >= want.Small) {
 		return nil
 	}
 	if want.All {

@@ -68,24 +68,24 @@ func TestChooseChannel(t *testing.T) {
 		refused string // of a small purchase by talks, or below the limit
 		wanted  Channel
 	}{
-		"between the limits":          {care, nil, Talks, "", Talks},
-		"not below the limit":         {care, nil, Talks, CodePurchaseChannel, BelowLimit},
-		"the limit itself":            {with(func(p *Purchase) { p.Budget = 300_000_00 }), nil, Talks, CodePurchaseChannel, BelowLimit},
-		"one fen less":                {with(func(p *Purchase) { p.Budget = 299_999_99 }), nil, BelowLimit, "", BelowLimit},
-		"in the catalogue":            {with(func(p *Purchase) { p.Budget, p.InCatalogue = 100_00, true }), nil, Talks, CodePurchaseChannel, BelowLimit},
-		"the figure for tenders":      {with(func(p *Purchase) { p.Budget = 2_000_000_00 }), nil, Tender, CodePurchaseChannel, Talks},
-		"one fen less than a tender":  {with(func(p *Purchase) { p.Budget = 1_999_999_99 }), nil, Talks, "", Negotiation},
-		"admitted by finance":         {with(func(p *Purchase) { p.Budget, p.Approved = 2_600_000_00, true }), nil, Talks, "", SoleSource},
-		"split below a tender":        {care, []Bought{same(1_040_000)}, Tender, CodePurchaseSplit, Talks},
-		"one yuan below a tender":     {care, []Bought{same(1_039_999)}, Talks, "", Talks},
-		"split below the limit":       {with(func(p *Purchase) { p.Budget = 200_000_00 }), []Bought{same(100_000)}, Talks, CodePurchaseSplit, BelowLimit},
-		"another year":                {care, []Bought{same(1_040_000, func(b *Bought) { b.Day = "2025-12-31" })}, Talks, "", Talks},
-		"another item":                {care, []Bought{same(1_040_000, func(b *Bought) { b.Item = "社区矫正" })}, Talks, "", Talks},
-		"the other one was tendered":  {care, []Bought{same(1_040_000, func(b *Bought) { b.Channel = Tender })}, Talks, "", Talks},
-		"the other one was admitted":  {care, []Bought{same(1_040_000, func(b *Bought) { b.Approved = true })}, Talks, "", Talks},
-		"no such channel":             {care, nil, Talks, CodePurchaseChannel, "lottery"},
-		"three that make one tender":  {care, []Bought{same(600_000), same(600_000)}, Tender, CodePurchaseSplit, Talks},
-		"the same item, in any space": {care, []Bought{same(1_040_000, func(b *Bought) { b.Item = " 居家养老服务 " })}, Tender, CodePurchaseSplit, Talks},
+		"between the limits":          {p: care, usual: Talks, wanted: Talks},
+		"not below the limit":         {p: care, usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
+		"the limit itself":            {p: with(func(p *Purchase) { p.Budget = 300_000_00 }), usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
+		"one fen less":                {p: with(func(p *Purchase) { p.Budget = 299_999_99 }), usual: BelowLimit, wanted: BelowLimit},
+		"in the catalogue":            {p: with(func(p *Purchase) { p.Budget, p.InCatalogue = 100_00, true }), usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
+		"the figure for tenders":      {p: with(func(p *Purchase) { p.Budget = 2_000_000_00 }), usual: Tender, refused: CodePurchaseChannel, wanted: Talks},
+		"one fen less than a tender":  {p: with(func(p *Purchase) { p.Budget = 1_999_999_99 }), usual: Talks, wanted: Negotiation},
+		"admitted by finance":         {p: with(func(p *Purchase) { p.Budget, p.Approved = 2_600_000_00, true }), usual: Talks, wanted: SoleSource},
+		"split below a tender":        {p: care, earlier: []Bought{same(1_040_000)}, usual: Tender, refused: CodePurchaseSplit, wanted: Talks},
+		"one yuan below a tender":     {p: care, earlier: []Bought{same(1_039_999)}, usual: Talks, wanted: Talks},
+		"split below the limit":       {p: with(func(p *Purchase) { p.Budget = 200_000_00 }), earlier: []Bought{same(100_000)}, usual: Talks, refused: CodePurchaseSplit, wanted: BelowLimit},
+		"another year":                {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Day = "2025-12-31" })}, usual: Talks, wanted: Talks},
+		"another item":                {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Item = "社区矫正" })}, usual: Talks, wanted: Talks},
+		"the other one was tendered":  {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Channel = Tender })}, usual: Talks, wanted: Talks},
+		"the other one was admitted":  {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Approved = true })}, usual: Talks, wanted: Talks},
+		"no such channel":             {p: care, usual: Talks, refused: CodePurchaseChannel, wanted: "lottery"},
+		"three that make one tender":  {p: care, earlier: []Bought{same(600_000), same(600_000)}, usual: Tender, refused: CodePurchaseSplit, wanted: Talks},
+		"the same item, in any space": {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Item = " 居家养老服务 " })}, usual: Tender, refused: CodePurchaseSplit, wanted: Talks},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -169,8 +169,8 @@ func TestSuppliers(t *testing.T) {
 		leftOver bool
 		ok       bool
 	}{
-		{Tender, 3, false, true}, {Tender, 2, false, false}, {Tender, 2, true, false}, {Talks, 2, false, true}, {Talks, 1, false, false},
-		{Negotiation, 3, false, true}, {Negotiation, 2, false, false}, {Negotiation, 2, true, true}, {Negotiation, 1, true, false}, {SoleSource, 1, false, true},
+		{c: Tender, n: 3, leftOver: false, ok: true}, {c: Tender, n: 2, leftOver: false, ok: false}, {c: Tender, n: 2, leftOver: true, ok: false}, {c: Talks, n: 2, leftOver: false, ok: true}, {c: Talks, n: 1, leftOver: false, ok: false},
+		{c: Negotiation, n: 3, leftOver: false, ok: true}, {c: Negotiation, n: 2, leftOver: false, ok: false}, {c: Negotiation, n: 2, leftOver: true, ok: true}, {c: Negotiation, n: 1, leftOver: true, ok: false}, {c: SoleSource, n: 1, leftOver: false, ok: true},
 	} {
 		err := rule.CheckSuppliers(tc.c, tc.n, tc.leftOver)
 		if tc.ok {

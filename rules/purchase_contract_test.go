@@ -108,22 +108,22 @@ func TestCommittee(t *testing.T) {
 		c    Committee
 		ok   bool
 	}{
-		{"tender", Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(4, 1)}, true},
-		{"three experts of five", Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(3, 2)}, false},
-		{"six", Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(5, 1)}, false},
-		{"three for a tender", Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(2, 1)}, false},
-		{"ten million", Committee{Channel: Tender, Budget: 10_000_000_00, Members: people(4, 1)}, false},
-		{"a fen less", Committee{Channel: Tender, Budget: 9_999_999_99, Members: people(4, 1)}, true},
-		{"seven", Committee{Channel: Tender, Budget: 10_000_000_00, Members: people(5, 2)}, true},
-		{"of high impact", Committee{Channel: Tender, Budget: 2_600_000_00, Weighty: true, Members: people(4, 1)}, false},
-		{"talks", Committee{Channel: Talks, Budget: 960_000_00, Members: people(2, 1)}, true},
-		{"talks of a tender's size", Committee{Channel: Talks, Budget: 2_600_000_00, AtTender: true, Members: people(2, 1)}, false},
-		{"the same with five", Committee{Channel: Negotiation, Budget: 2_600_000_00, AtTender: true, Members: people(4, 1)}, true},
-		{"talks of high impact", Committee{Channel: Talks, Budget: 960_000_00, Weighty: true, Members: people(2, 1)}, true},
-		{"one negotiator", Committee{Channel: Negotiation, Budget: 960_000_00, Members: people(1, 0)}, false},
-		{"a member without a name", Committee{Channel: Talks, Budget: 960_000_00, Members: append(people(2, 0), Assessor{Name: " "})}, false},
-		{"nobody", Committee{Channel: Talks, Budget: 960_000_00}, false},
-		{"below the limit", Committee{Channel: BelowLimit, Budget: 100_00}, true},
+		{name: "tender", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(4, 1)}, ok: true},
+		{name: "three experts of five", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(3, 2)}, ok: false},
+		{name: "six", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(5, 1)}, ok: false},
+		{name: "three for a tender", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(2, 1)}, ok: false},
+		{name: "ten million", c: Committee{Channel: Tender, Budget: 10_000_000_00, Members: people(4, 1)}, ok: false},
+		{name: "a fen less", c: Committee{Channel: Tender, Budget: 9_999_999_99, Members: people(4, 1)}, ok: true},
+		{name: "seven", c: Committee{Channel: Tender, Budget: 10_000_000_00, Members: people(5, 2)}, ok: true},
+		{name: "of high impact", c: Committee{Channel: Tender, Budget: 2_600_000_00, Weighty: true, Members: people(4, 1)}, ok: false},
+		{name: "talks", c: Committee{Channel: Talks, Budget: 960_000_00, Members: people(2, 1)}, ok: true},
+		{name: "talks of a tender's size", c: Committee{Channel: Talks, Budget: 2_600_000_00, AtTender: true, Members: people(2, 1)}, ok: false},
+		{name: "the same with five", c: Committee{Channel: Negotiation, Budget: 2_600_000_00, AtTender: true, Members: people(4, 1)}, ok: true},
+		{name: "talks of high impact", c: Committee{Channel: Talks, Budget: 960_000_00, Weighty: true, Members: people(2, 1)}, ok: true},
+		{name: "one negotiator", c: Committee{Channel: Negotiation, Budget: 960_000_00, Members: people(1, 0)}, ok: false},
+		{name: "a member without a name", c: Committee{Channel: Talks, Budget: 960_000_00, Members: append(people(2, 0), Assessor{Name: " "})}, ok: false},
+		{name: "nobody", c: Committee{Channel: Talks, Budget: 960_000_00}, ok: false},
+		{name: "below the limit", c: Committee{Channel: BelowLimit, Budget: 100_00}, ok: true},
 	} {
 		require.Equal(t, tc.ok, len(rule.CheckCommittee(tc.c, nil)) == 0, tc.name)
 	}

@@ -47,11 +47,11 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 	}
 	var found Limits
 	for _, l := range all {
-		if l.Level != level || l.Kind != kind || l.ValidFrom > day || l.Province != "" && l.Province != province {
+		if l.Level != level || l.Kind != kind || l.ValidFrom > day || (l.Province != "" && l.Province != province) {
 			continue
 		}
 		own, had := l.Province != "", found.Province != ""
-		if own && !had || own == had && l.ValidFrom > found.ValidFrom {
+		if (own && !had) || (own == had && l.ValidFrom > found.ValidFrom) {
 			found = l
 		}
 	}

@@ -34,7 +34,7 @@ func (a rival) beats(b rival, weight, lowest int64, experts int, rounded bool) b
 	if rounded {
 		order = hundredths(an, ad).Cmp(hundredths(bn, bd))
 	}
-	return order > 0 || order == 0 && a.fen < b.fen
+	return order > 0 || (order == 0 && a.fen < b.fen)
 }
 
 // hundredths rounds num/den half up: the most hundredths that exceed the number by no more than half of one.

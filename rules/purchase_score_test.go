@@ -37,20 +37,20 @@ func TestPriceScores(t *testing.T) {
 		bidders       []bidder
 		exact, twoDec []string
 	}{
-		{"竞争性磋商", 20, []bidder{
+		{name: "竞争性磋商", weight: 20, bidders: []bidder{
 			{"甲", 900_000, false, "381/5", "90000000", "432/25", "17.28", "2337/25", "93.48"},
 			{"乙", 864_000, true, "147/2", "77760000", "20", "20.00", "187/2", "93.50"},
 			{"丙", 912_000, true, "373/5", "82080000", "360/19", "18.95", "8887/95", "93.55"},
-		}, []string{"丙", "乙", "甲"}, []string{"丙", "乙", "甲"}},
-		{"公开招标", 15, []bidder{
+		}, exact: []string{"丙", "乙", "甲"}, twoDec: []string{"丙", "乙", "甲"}},
+		{name: "公开招标", weight: 15, bidders: []bidder{
 			{"甲", 2_480_000, false, "801/10", "248000000", "432/31", "13.94", "29151/310", "94.04"},
 			{"乙", 2_390_000, false, "398/5", "239000000", "3456/239", "14.46", "112402/1195", "94.06"},
 			{"丙", 2_560_000, true, "799/10", "230400000", "15", "15.00", "949/10", "94.90"},
-		}, []string{"丙", "乙", "甲"}, []string{"丙", "乙", "甲"}},
-		{"rounding decides", 20, []bidder{
+		}, exact: []string{"丙", "乙", "甲"}, twoDec: []string{"丙", "乙", "甲"}},
+		{name: "rounding decides", weight: 20, bidders: []bidder{
 			{"甲", 913_000, false, "14057/200", "91300000", "18000/913", "19.72", "16434041/182600", "90.00"},
 			{"乙", 900_000, false, "70", "90000000", "20", "20.00", "90", "90.00"},
-		}, []string{"甲", "乙"}, []string{"乙", "甲"}},
+		}, exact: []string{"甲", "乙"}, twoDec: []string{"乙", "甲"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
@@ -167,8 +167,8 @@ func TestSheets(t *testing.T) {
 	experts, bidders := []string{"一", "二", "三"}, []string{"甲", "乙"}
 	good := func() []ScoreSheet {
 		return []ScoreSheet{
-			{"一", "甲", []int64{40_00, 20_00}, 60_00}, {"二", "甲", []int64{41_00, 20_00}, 61_00}, {"三", "甲", []int64{40_50, 20_00}, 60_50},
-			{"一", "乙", []int64{50_00, 30_00}, 80_00}, {"二", "乙", []int64{0, 30_00}, 30_00}, {"三", "乙", []int64{10_00, 30_00}, 40_00},
+			{Expert: "一", Bidder: "甲", Marks: []int64{40_00, 20_00}, Total: 60_00}, {Expert: "二", Bidder: "甲", Marks: []int64{41_00, 20_00}, Total: 61_00}, {Expert: "三", Bidder: "甲", Marks: []int64{40_50, 20_00}, Total: 60_50},
+			{Expert: "一", Bidder: "乙", Marks: []int64{50_00, 30_00}, Total: 80_00}, {Expert: "二", Bidder: "乙", Marks: []int64{0, 30_00}, Total: 30_00}, {Expert: "三", Bidder: "乙", Marks: []int64{10_00, 30_00}, Total: 40_00},
 		}
 	}
 	mean, err := s.Average(experts, bidders, good())

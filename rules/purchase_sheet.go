@@ -38,11 +38,15 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	if err != nil {
 		return err
 	}
-	least, most, article := r.TenderWeight, int64(100), lawTenders+"第五十五条"
+	least := r.TenderWeight
+	most := int64(100)
+	article := lawTenders + "第五十五条"
 	switch s.Channel {
 	case Tender:
 	case Talks:
-		least, most, article = r.TalksWeight, r.TalksWeightMost, lawTalks+"第二十四条"
+		least = r.TalksWeight
+		most = r.TalksWeightMost
+		article = lawTalks + "第二十四条"
 	default:
 		return newError(CodeScoring, "%s不打分：公开招标和竞争性磋商才有综合评分", s.Channel.Label())
 	}

@@ -50,8 +50,8 @@ func TestRecallPetition(t *testing.T) {
 		signed, all int64
 		enough      bool
 	}{
-		{AllVoters, 240, 2400, true}, {AllVoters, 239, 2400, false}, {AllVoters, 240, 2401, false}, {HouseholdReps, 128, 1280, true},
-		{ResidentReps, 20, 60, true}, {ResidentReps, 19, 60, false}, {ResidentReps, 20, 61, false}, {ResidentReps, 21, 61, true},
+		{by: AllVoters, signed: 240, all: 2400, enough: true}, {by: AllVoters, signed: 239, all: 2400, enough: false}, {by: AllVoters, signed: 240, all: 2401, enough: false}, {by: HouseholdReps, signed: 128, all: 1280, enough: true},
+		{by: ResidentReps, signed: 20, all: 60, enough: true}, {by: ResidentReps, signed: 19, all: 60, enough: false}, {by: ResidentReps, signed: 20, all: 61, enough: false}, {by: ResidentReps, signed: 21, all: 61, enough: true},
 	} {
 		test, err := RecallPetition(tc.by, tc.signed, tc.all)
 		require.NoError(t, err)

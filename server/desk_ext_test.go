@@ -100,7 +100,8 @@ func TestARightStaysInTheAreaOfItsPost(t *testing.T) {
 		for _, secondActive := range []bool{false, true} {
 			as := func(role procedure.Role) (*servertest.World, *servertest.Client) {
 				w := servertest.New(t, servertest.WithForm(`{"phone":"`+phone+`"}`))
-				w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"phone":{"title":"联系电话"}}}`), []byte(`{"only":{"phone":["file"]}}`)
+				w.Kind.Schema = []byte(`{"properties":{"phone":{"title":"联系电话"}}}`)
+				w.Kind.UI = []byte(`{"only":{"phone":["file"]}}`)
 				post := w.AlsoHolds("member", district, role)
 				if !secondActive {
 					post = "p-member"

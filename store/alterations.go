@@ -61,7 +61,8 @@ func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
 		return err
 	}
 	for _, row := range retracted {
-		if err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?", row.CaseNumber, row.Seq, row.How).Error; err != nil {
+		err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?", row.CaseNumber, row.Seq, row.How).Error
+		if err != nil {
 			return err
 		}
 	}

@@ -110,7 +110,10 @@ func Audit(tx *gorm.DB, d record.AuditEntry) error {
 		return nil
 	}
 	d.Area = cmp.Or(d.Area, auditActor.Area)
-	d.At, d.By, d.Post, d.Address = auditActor.At, auditActor.By, auditActor.Post, auditActor.Address
+	d.At = auditActor.At
+	d.By = auditActor.By
+	d.Post = auditActor.Post
+	d.Address = auditActor.Address
 	return AppendAuditEntry(tx, d)
 }
 

@@ -69,7 +69,8 @@ func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(list.addExpectedTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx), list.addSuspensions(ctx)); err != nil {
+	err = errors.Join(list.addExpectedTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx), list.addSuspensions(ctx))
+	if err != nil {
 		return nil, err
 	}
 	return list.finish(ctx)
@@ -165,7 +166,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 		// The post that follows a service account up has a task of its own.
 		if t.Holder.Role != procedure.Service && !l.open[t.Case].Optional(p, t.Task) {
 			stage, _ := p.Stage(t.Stage)
-			required = append(required, stagedTask{t, stage, p.AtOnce})
+			required = append(required, stagedTask{filedTask: t, stage: stage, isReceipt: p.AtOnce})
 		}
 	}
 	return required, nil

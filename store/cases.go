@@ -258,7 +258,8 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 	}
 	var found []string
 	c := visibility.To(s, casesTable, "number")
-	if err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.SQL(), c.Args()...).Pluck("number", &found).Error; err != nil {
+	err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.SQL(), c.Args()...).Pluck("number", &found).Error
+	if err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}
 	return slicex.Index(found, func(number string) (string, bool) { return number, true }), nil

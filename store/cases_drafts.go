@@ -61,7 +61,8 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 		result = tx.Model(&draftRow{}).Where("user_id = ? AND id = ? AND version = ?", d.User, d.ID, old).
 			Select("unit", "kind", "title", "form", "files", "saved", "version").Updates(row)
 	}
-	if err := db.RequireChange(result, "save the draft", db.Conflict(CodeStale, "草稿已在别处保存过，请重新打开后再改")); err != nil {
+	err = db.RequireChange(result, "save the draft", db.Conflict(CodeStale, "草稿已在别处保存过，请重新打开后再改"))
+	if err != nil {
 		return record.Draft{}, err
 	}
 	return d, nil

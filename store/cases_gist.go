@@ -67,7 +67,8 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, error) {
 	numbers := db.Map(list, func(c caseDoc) string { return c.Number })
 	var filings []filingRow
-	if err := db.Fresh(tx).Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
+	err := db.Fresh(tx).Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the filed forms: %w", err)
 	}
 	forms := slicex.Index(filings, func(row filingRow) (string, json.RawMessage) { return row.CaseNumber, json.RawMessage(row.Form) })

@@ -27,9 +27,9 @@ type caseOrder struct {
 }
 
 var caseOrders = map[string]caseOrder{
-	"due":     {db.Ascending("cases.due", "next_due", "number"), "next_due", func(c caseRow) int64 { return c.NextDue }, db.Ascending("", "sort_key", "candidate")},
-	"started": {db.Descending("cases.started", "started_at", "number"), "started_at", func(c caseRow) int64 { return c.StartedAt }, db.Descending("", "sort_key", "candidate")},
-	"changed": {db.Descending("cases.changed", "changed_at", "number"), "changed_at", func(c caseRow) int64 { return c.ChangedAt }, db.Descending("", "sort_key", "candidate")},
+	"due":     {Order: db.Ascending("cases.due", "next_due", "number"), column: "next_due", key: func(c caseRow) int64 { return c.NextDue }, keyOrder: db.Ascending("", "sort_key", "candidate")},
+	"started": {Order: db.Descending("cases.started", "started_at", "number"), column: "started_at", key: func(c caseRow) int64 { return c.StartedAt }, keyOrder: db.Descending("", "sort_key", "candidate")},
+	"changed": {Order: db.Descending("cases.changed", "changed_at", "number"), column: "changed_at", key: func(c caseRow) int64 { return c.ChangedAt }, keyOrder: db.Descending("", "sort_key", "candidate")},
 }
 
 // Cases lists the cases that the scope sees and the filter chooses, a page at a time.
@@ -134,7 +134,7 @@ func (r *Reader) joinByLookup(q *gorm.DB, from db.Condition, key, table, column 
 func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]db.Condition, error) {
 	var sets []db.Condition
 	add := func(c db.Condition) { sets = append(sets, casesWhere(c)) }
-	if f.Open != nil && *f.Open || f.Focus != "" && f.Focus != record.FocusEnded {
+	if (f.Open != nil && *f.Open) || (f.Focus != "" && f.Focus != record.FocusEnded) {
 		add(db.Where("open = TRUE"))
 	}
 	if f.Card != "" {

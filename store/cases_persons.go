@@ -44,7 +44,7 @@ func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 		if err != nil {
 			return err
 		}
-		created := db.Once(tx, "person", "n").Create(&casePersonRow{person, p.Seen + 1, c.Case, c.ID})
+		created := db.Once(tx, "person", "n").Create(&casePersonRow{Person: person, N: p.Seen + 1, CaseNumber: c.Case, Command: c.ID})
 		if err := db.RequireChange(created, "index the identity number", errConcurrent()); err != nil {
 			return err
 		}

@@ -39,7 +39,7 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 	if body, err = s.vault.Seal(body, preparationAssociatedData(p.ID)); err != nil {
 		return p, err
 	}
-	row := preparationRow{p.ID, p.Unit, p.Version, db.Micros(p.At), string(p.State), body}
+	row := preparationRow{ID: p.ID, Unit: p.Unit, Version: p.Version, At: db.Micros(p.At), State: string(p.State), Body: body}
 	return p, s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var result *gorm.DB
 		if read == 0 {
@@ -47,7 +47,8 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 		} else {
 			result = tx.Model(&preparationRow{}).Where("id = ? AND version = ?", p.ID, read).Select("version", "at", "state", "body").Updates(row)
 		}
-		if err := db.RequireChange(result, "save the preparation", db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面")); err != nil {
+		err := db.RequireChange(result, "save the preparation", db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面"))
+		if err != nil {
 			return err
 		}
 		return notifyOfPreparation(tx, p)
@@ -72,9 +73,13 @@ func notifyOfPreparation(tx *gorm.DB, p record.Preparation) error {
 	m := notify.Message{Source: fmt.Sprintf("preparation.%s.%d", p.ID, p.Version), At: p.At, Case: p.Case, Procedure: p.Kind}
 	switch p.State {
 	case record.PreparationWaiting:
-		m.Kind, m.From, m.To = notify.Prepared, p.ByName, procedure.Holder{Unit: p.Unit, Role: p.Role}
+		m.Kind = notify.Prepared
+		m.From = p.ByName
+		m.To = procedure.Holder{Unit: p.Unit, Role: p.Role}
 	case record.PreparationReturned:
-		m.Kind, m.From, m.To = notify.Returned, p.Signer, procedure.Holder{Unit: p.Unit, User: p.By}
+		m.Kind = notify.Returned
+		m.From = p.Signer
+		m.To = procedure.Holder{Unit: p.Unit, User: p.By}
 	default:
 		return nil
 	}

@@ -107,7 +107,9 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		b.Case, b.CaseTitle = c.Number, c.Title
 		if stage, found := strings.CutSuffix(b.Name, "/1"); found {
 			s, err := db.Decode[record.Stage](body)
-			b.Name, b.Title, b.Since = stage, s.Title, s.Entered
+			b.Name = stage
+			b.Title = s.Title
+			b.Since = s.Entered
 			return b, err
 		}
 		d, err := db.Decode[record.Deadline](body)

@@ -92,7 +92,8 @@ const indexBatch = 256
 func (r *Reader) indexMissing(tx *gorm.DB, write func(numbers []string, index func(*gorm.DB, []string) error) error) error {
 	pass := func(missing string, index func(*gorm.DB, []string) error) error {
 		var numbers []string
-		if err := db.Fresh(tx).Table(casesTable).Where(missing).Order("number").Pluck("number", &numbers).Error; err != nil {
+		err := db.Fresh(tx).Table(casesTable).Where(missing).Order("number").Pluck("number", &numbers).Error
+		if err != nil {
 			return fmt.Errorf("look for cases that are not indexed: %w", err)
 		}
 		for part := range slices.Chunk(numbers, indexBatch) {
@@ -165,7 +166,8 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 			continue
 		}
 		form := f.corrected
-		if i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.kase.Number }); i >= 0 && len(form) == 0 {
+		i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.kase.Number })
+		if i >= 0 && len(form) == 0 {
 			form = json.RawMessage(filings[i].Form)
 		}
 		found := searchTerms(*p, form)
@@ -189,7 +191,8 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 
 // procedureOf returns the procedure of a case in the case's version, or nil if it is unknown.
 func (r *Reader) procedureOf(tx *gorm.DB, c caseDoc) (*procedure.Procedure, error) {
-	if i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind }); i >= 0 {
+	i := slices.IndexFunc(r.published.compiled, func(p procedure.Procedure) bool { return p.Kind == c.Kind })
+	if i >= 0 {
 		return &r.published.compiled[i], nil
 	}
 	v, err := r.definitionOf(tx, c)
@@ -205,7 +208,8 @@ func (r *Reader) definitionOf(tx *gorm.DB, c caseDoc) (*flow.Published, error) {
 		return versions[c.Version-1], nil
 	}
 	var rows []definitionVersionRow // another process has published it
-	if err := tx.Where("kind = ? AND version = ?", string(c.Kind), c.Version).Find(&rows).Error; err != nil || len(rows) == 0 {
+	err := tx.Where("kind = ? AND version = ?", string(c.Kind), c.Version).Find(&rows).Error
+	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
 	return flow.Publish([]byte(rows[0].Body), c.District, c.Kind, c.Version)

@@ -30,7 +30,7 @@ func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	var filled map[string]any
 	decoder := json.NewDecoder(bytes.NewReader(form))
 	decoder.UseNumber()
-	if err != nil || json.Unmarshal(p.Schema, &schema) != nil || decoder.Decode(&filled) != nil || len(p.UI) > 0 && json.Unmarshal(p.UI, &ui) != nil {
+	if err != nil || json.Unmarshal(p.Schema, &schema) != nil || decoder.Decode(&filled) != nil || (len(p.UI) > 0 && json.Unmarshal(p.UI, &ui) != nil) {
 		return formTerms{}
 	}
 	for field := range private {

@@ -45,7 +45,7 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	if err != nil {
 		return err
 	}
-	row := definitionMigrationRow{string(m.Kind), m.Revision, body}
+	row := definitionMigrationRow{Kind: string(m.Kind), Revision: m.Revision, Body: body}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var written *gorm.DB
 		if m.Revision == 1 {
@@ -53,7 +53,8 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 		} else {
 			written = tx.Model(&row).Where("revision = ?", m.Revision-1).Select("*").Updates(row)
 		}
-		if err := db.RequireChange(written, "store the migration", record.StaleDefinition()); err != nil || entry.What == "" {
+		err := db.RequireChange(written, "store the migration", record.StaleDefinition())
+		if err != nil || entry.What == "" {
 			return err
 		}
 		return Audit(tx, entry)

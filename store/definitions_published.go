@@ -38,7 +38,8 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 	r.published.reading.Lock()
 	defer r.published.reading.Unlock()
 	var heads []definitionRow
-	if err := r.db.Read(ctx).Select("kind", "district", "version", "retired").Where("version > 0").Order("kind").Find(&heads).Error; err != nil {
+	err := r.db.Read(ctx).Select("kind", "district", "version", "retired").Where("version > 0").Order("kind").Find(&heads).Error
+	if err != nil {
 		return fmt.Errorf("read what is published: %w", err)
 	}
 	old := r.published.last.Load()
@@ -51,7 +52,8 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 		}
 		if len(versions) < head.Version {
 			var rows []definitionVersionRow
-			if err := r.db.Read(ctx).Where("kind = ? AND version > ?", head.Kind, len(versions)).Order("version").Find(&rows).Error; err != nil {
+			err := r.db.Read(ctx).Where("kind = ? AND version > ?", head.Kind, len(versions)).Order("version").Find(&rows).Error
+			if err != nil {
 				return fmt.Errorf("read the versions of %s: %w", kind, err)
 			}
 			for _, row := range rows {

@@ -52,7 +52,8 @@ func reopenedNote(task string) string {
 // the period, or that got one of src.Answers or src.Except before.
 func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q indicators.Question) db.Condition {
 	holds := inOverseenSubtree(s, "t.holder_unit", q.Unit)
-	task, late := r.stillOverdue(src.Kind, q).And(holds), r.overdueCase(src.Kind, q).And(db.Either([]db.Condition{holds, r.workedOnBy(s, q.Unit)}))
+	task := r.stillOverdue(src.Kind, q).And(holds)
+	late := r.overdueCase(src.Kind, q).And(db.Either([]db.Condition{holds, r.workedOnBy(s, q.Unit)}))
 	all := db.UnionAll(
 		db.Where("SELECT t.id, t.case_number, "+r.taskDue()+" AS due, '' AS note"+tasksOfCases+task.SQL(), task.Args()...),
 		db.Where("SELECT t.id, t.case_number, "+r.clockDue()+", '"+caseOverdue+"' FROM deadlines d JOIN tasks t ON t.case_number = d.case_number"+

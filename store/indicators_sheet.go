@@ -48,7 +48,8 @@ func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sh
 			written = tx.Model(&indicatorSheetRow{}).Where("district = ? AND version = ?", district.Code, sheet.Version).
 				Updates(map[string]any{"version": row.Version, "body": body})
 		}
-		if err := db.RequireChange(written, "save the indicator sheet", db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。")); err != nil {
+		err := db.RequireChange(written, "save the indicator sheet", db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。"))
+		if err != nil {
 			return err
 		}
 		return Audit(tx, record.AuditEntry{

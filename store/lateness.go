@@ -41,7 +41,8 @@ func (s *Store) deriveLatenessWhere(ctx context.Context, log *slog.Logger, selec
 		if batch%batchesPerLogLine == 0 {
 			log.InfoContext(ctx, "deriving lateness", "done", done)
 		}
-		if err := s.db.Script(ctx, func(c *db.Script) error { return s.rewriteLateness(ctx, c, log, numbers) }); err != nil {
+		err := s.db.Script(ctx, func(c *db.Script) error { return s.rewriteLateness(ctx, c, log, numbers) })
+		if err != nil {
 			return err
 		}
 		after = numbers[len(numbers)-1]
@@ -59,14 +60,15 @@ func (s *Store) rewriteLateness(ctx context.Context, c *db.Script, log *slog.Log
 		return err
 	}
 	var left []string // another process may have been first
-	if err := c.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).Scan(&left).Error; err != nil {
+	err := c.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).Scan(&left).Error
+	if err != nil {
 		return fmt.Errorf("look for cases of earlier releases: %w", err)
 	}
 	var w rowset
 	var folded []string
 	for _, number := range left {
 		f, err := foldFromScratch(c.TX, number)
-		if isDamaged := procedure.AsError(err) != nil || err == nil && f.c.Number == ""; isDamaged {
+		if isDamaged := procedure.AsError(err) != nil || (err == nil && f.c.Number == ""); isDamaged {
 			log.WarnContext(ctx, "no lateness is derived from a damaged record", "case", number, "error", err)
 			continue
 		}

@@ -151,7 +151,7 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 		if err != nil {
 			return "", fmt.Errorf("read the newest list: %w", err)
 		}
-		if row.Year > newest.Year || row.Year == newest.Year && row.N > newest.N {
+		if row.Year > newest.Year || (row.Year == newest.Year && row.N > newest.N) {
 			newest = row
 		}
 	}

@@ -66,7 +66,8 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 		items[i] = listItemRow{District: row.District, Year: row.Year, N: row.N, Position: i, Body: body}
 	}
 	result := db.Once(tx, "district", "year", "n").Create(&row)
-	if err := db.RequireChange(result, "import the list", db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version)); err != nil {
+	err = db.RequireChange(result, "import the list", db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version))
+	if err != nil {
 		return err
 	}
 	if err := tx.Create(&notice).Error; err != nil {

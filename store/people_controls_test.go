@@ -26,7 +26,7 @@ func TestControlsAreMigratedAndCleared(t *testing.T) {
 			for i, d := range []struct {
 				days           int
 				by, what, user string
-			}{{-40, "admin", "新建账号", "old"}, {-9, "admin", "重置密码", "li"}, {-8, "li", "修改自己的密码", "li"}, {-2, "", "新建账号", "cli"}, {0, "admin", "新建账号", "sun"}} {
+			}{{days: -40, by: "admin", what: "新建账号", user: "old"}, {days: -9, by: "admin", what: "重置密码", user: "li"}, {days: -8, by: "li", what: "修改自己的密码", user: "li"}, {days: -2, by: "", what: "新建账号", user: "cli"}, {days: 0, by: "admin", what: "新建账号", user: "sun"}} {
 				_, err := raw.ExecContext(t.Context(), fmt.Sprintf("INSERT INTO deeds VALUES (%d, %d, 'account', '%s', '', '', '', '', '', '%s', '%s', '', '/', '[]', '', '')",
 					i+100, now.AddDate(0, 0, d.days).UnixMicro(), d.by, d.what, d.user))
 				require.NoError(t, err)

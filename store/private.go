@@ -52,7 +52,9 @@ func privateOwner(number string) string { return "private fields " + number }
 // retained says that the law requires keeping them («retained» in its ui.json).
 func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
 	var c caseDoc
-	c.Kind, c.Version, c.District = f.Kind, f.Version, f.District
+	c.Kind = f.Kind
+	c.Version = f.Version
+	c.District = f.District
 	p, err := r.procedureOf(tx, c)
 	if err != nil || p == nil {
 		return nil, false, err
@@ -90,7 +92,7 @@ func (s *Store) createPrivateKey(tx *gorm.DB, number string, f procedure.Filing)
 		return nil, created.Error
 	}
 	lock := secret.Lock()
-	return &privateKey{row, fields, &lock}, nil
+	return &privateKey{row: row, fields: fields, lock: &lock}, nil
 }
 
 // findPrivateKey returns the row of a case's key without decrypting it, or nil if the case has none.

@@ -32,7 +32,8 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 		return fmt.Errorf("delete the digests of identity numbers: %w", err)
 	}
 	var drafts []draftRow
-	if err := tx.Where("id LIKE 'opinion-%' AND kind = (SELECT kind FROM cases WHERE number = ?)", number).Find(&drafts).Error; err != nil {
+	err := tx.Where("id LIKE 'opinion-%' AND kind = (SELECT kind FROM cases WHERE number = ?)", number).Find(&drafts).Error
+	if err != nil {
 		return fmt.Errorf("read the kept answers: %w", err)
 	}
 	for _, row := range drafts {

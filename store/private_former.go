@@ -46,7 +46,8 @@ func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 		return fmt.Errorf("look for private fields that are not encrypted: %w", err)
 	}
 	for _, number := range numbers {
-		if err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.encryptLegacyCase(tx, number) }); err != nil {
+		err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.encryptLegacyCase(tx, number) })
+		if err != nil {
 			return fmt.Errorf("encrypt the private fields of %s: %w", number, err)
 		}
 	}
@@ -107,7 +108,8 @@ func legacyHashesOwner(number string) string { return "former hashes " + number 
 // encryptLegacyEvents encrypts the private fields in the stored answers of k's case, and adds the new hashes of intact answers to former.
 func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error {
 	var rows []eventRow
-	if err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error; err != nil {
+	err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error
+	if err != nil {
 		return err
 	}
 	for _, row := range rows {
@@ -166,7 +168,8 @@ func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 		if row, err = s.vault.encryptDraft(row); err != nil {
 			return err
 		}
-		if err := tx.Model(&row).Where("version = ?", row.Version).Select("title", "form").Updates(row).Error; err != nil {
+		err := tx.Model(&row).Where("version = ?", row.Version).Select("title", "form").Updates(row).Error
+		if err != nil {
 			return err
 		}
 	}
@@ -216,7 +219,7 @@ func (c legacyVerifier) acceptsLegacyEvent(e procedure.Event) bool {
 	}
 	var err error
 	e.Fields, err = c.key.decryptForm(e.Fields)
-	return c.key == nil || err == nil && e.Sum() == e.Hash
+	return c.key == nil || (err == nil && e.Sum() == e.Hash)
 }
 
 // acceptsLegacyForm reports whether f.Form matches the hash noted when it was encrypted and, if c has the key, f.FormHash after decryption.
@@ -225,5 +228,5 @@ func (c legacyVerifier) acceptsLegacyForm(f filingRow) bool {
 		return false
 	}
 	form, err := c.key.decryptForm([]byte(f.Form))
-	return c.key == nil || err == nil && db.Hash(form) == f.FormHash
+	return c.key == nil || (err == nil && db.Hash(form) == f.FormHash)
 }

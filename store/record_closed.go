@@ -49,7 +49,7 @@ func (s *Store) ApplyToClosedCase(ctx context.Context, c record.Command) (proced
 // readClosedCase reads what a closed case decides commands by. For any other case it returns procedure.CaseOver, the workflow's refusal.
 func (r *Reader) readClosedCase(ctx context.Context, number string) (closedcase.State, error) {
 	desk, err := r.CurrentDesk(ctx, record.Scope{{Everything: true}}, number)
-	if procedure.IsNotFound(err) || err == nil && desk.Case.State.Open() {
+	if procedure.IsNotFound(err) || (err == nil && desk.Case.State.Open()) {
 		err = procedure.CaseOver()
 	}
 	if err != nil {

@@ -138,7 +138,9 @@ func newCommandRow(c record.Command) (commandRow, error) {
 
 func (r commandRow) command() (record.Command, error) {
 	c, err := db.Decode[record.Command](r.Body)
-	c.Request, c.State, c.Seq = r.Request, record.CommandState(r.State), r.Seq
+	c.Request = r.Request
+	c.State = record.CommandState(r.State)
+	c.Seq = r.Seq
 	c.Refusal = procedure.Refusal(r.Refusal)
 	c.Code = r.Code
 	c.Reason = r.Reason

@@ -50,7 +50,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	}
 	var rows []caseRow
 	mine := visibility.To(s, casesTable, "number")
-	if err := r.db.Read(ctx).Where(mine.SQL(), mine.Args()...).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
+	err = r.db.Read(ctx).Where(mine.SQL(), mine.Args()...).Where("number IN ?", numbers).Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
 	}
 	cases, err := r.decodeCases(ctx, rows)
@@ -60,7 +61,8 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	seen := func(list []childCase) []record.Case { // in the order in which they were opened
 		found := []record.Case{}
 		for _, o := range list {
-			if i := slices.IndexFunc(cases, func(c record.Case) bool { return c.Number == o.Number && o.Number != number }); i >= 0 {
+			i := slices.IndexFunc(cases, func(c record.Case) bool { return c.Number == o.Number && o.Number != number })
+			if i >= 0 {
 				found = append(found, cases[i])
 			}
 		}

@@ -38,7 +38,8 @@ const tagLength = 10
 func AppendToFeed(c *db.Script, list []procedure.Event) error {
 	tag := rand.Text()[:tagLength]
 	values := func(e procedure.Event) []any { return []any{e.Case, e.Seq, string(e.Type), db.Micros(e.At), tag} }
-	if err := db.Insert(c, "INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ?", list, values); err != nil {
+	err := db.Insert(c, "INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ?", list, values)
+	if err != nil {
 		return fmt.Errorf("write the changes: %w", err)
 	}
 	if c.Postgres() {

@@ -101,7 +101,7 @@ func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 		return nil
 	}
 	c, err := r.Command(ctx, id)
-	if procedure.IsNotFound(err) || err == nil && (c.Case != f.Case || len(c.Fields) == 0) {
+	if procedure.IsNotFound(err) || (err == nil && (c.Case != f.Case || len(c.Fields) == 0)) {
 		return nil
 	}
 	if err != nil {

@@ -204,7 +204,7 @@ func summarizeTasks(c *record.Case, open []record.Task) {
 		if t.Overdue != nil {
 			c.Card = red
 		}
-		c.Unmanned = c.Unmanned || t.Unmanned && !t.IsSpare(open)
+		c.Unmanned = c.Unmanned || (t.Unmanned && !t.IsSpare(open))
 		c.Paused = c.Paused || t.Paused
 	}
 	next := slices.MinFunc(open, func(a, b record.Task) int {

@@ -32,7 +32,8 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	}
 	if unit := p.Filing.KeptFrom; unit != "" {
 		f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
-		if level := by.Role.Level(); level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
+		level := by.Role.Level()
+		if level == procedure.Community || level == procedure.Street || by.Role == procedure.Service {
 			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}
 	}
@@ -130,7 +131,9 @@ func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.C
 		if state != "paused" {
 			f.putPauseSpell(e, *d)
 		}
-		d.State, d.Ground, d.WaitFor = state, p.Ground, p.Wait
+		d.State = state
+		d.Ground = p.Ground
+		d.WaitFor = p.Wait
 		if !p.Deadline.Anchor.IsZero() {
 			d.Deadline = p.Deadline
 		}

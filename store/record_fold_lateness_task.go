@@ -112,7 +112,7 @@ func (c taskChange) judgeAnswer() error {
 		return nil
 	}
 	isConfirmed := c.proposed.HasAnswerTo(t.ID) || c.was.Late // the superior confirms a corrected day that makes an answer timely
-	if isConfirmed && t.Missed != nil || c.wasOverdue() {
+	if (isConfirmed && t.Missed != nil) || c.wasOverdue() {
 		c.list()
 	}
 	if !isConfirmed {

@@ -13,7 +13,10 @@ func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 		if err != nil {
 			return err
 		}
-		t.Version, t.Title, t.Does, t.Returns = p.To, renewed.Title, renewed.Does, renewed.Returns
+		t.Version = p.To
+		t.Title = renewed.Title
+		t.Does = renewed.Does
+		t.Returns = renewed.Returns
 		if len(renewed.Options) > 0 {
 			t.Options = renewed.Options
 		}

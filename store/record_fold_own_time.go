@@ -101,7 +101,7 @@ func (c taskChange) judgeOwnTask() error {
 	}
 	isOpened := c.event.Type == procedure.TaskOpened
 	isMoved := isRedated && c.was.Due != nil && t.Overdue == nil && (t.Paused || isLater(*t.Due, *c.was.Due))
-	gainsTime := isMoved || isOpened && act.MovedPeriod
+	gainsTime := isMoved || (isOpened && act.MovedPeriod)
 	isRepeated := isOpened && t.Round > 1 && t.Added == "" && t.Due != nil
 	if !gainsTime && !isRepeated {
 		return nil
@@ -163,5 +163,5 @@ func (f *fold) isOwnPost(h procedure.Holder, tasks map[string]*item[taskDoc]) bo
 			return true
 		}
 	}
-	return isPost(act.Unit, act.Role) || f.c.Initiator == act.User && isPost(f.c.Unit, f.c.InitiatorRole)
+	return isPost(act.Unit, act.Role) || (f.c.Initiator == act.User && isPost(f.c.Unit, f.c.InitiatorRole))
 }

@@ -217,7 +217,8 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 		if !e.withdrawn {
 			continue
 		}
-		if err := tx.Where("case_number = ? AND seq = ?", e.CaseNumber, e.Seq).Delete(&registerEntryRow{}).Error; err != nil {
+		err := tx.Where("case_number = ? AND seq = ?", e.CaseNumber, e.Seq).Delete(&registerEntryRow{}).Error
+		if err != nil {
 			return fmt.Errorf("withdraw entry %d of %s: %w", e.Seq, e.CaseNumber, err)
 		}
 	}

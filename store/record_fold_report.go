@@ -57,7 +57,8 @@ func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
 	f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
 	filer := procedure.Holder{Unit: f.c.Unit, Role: f.c.InitiatorRole}
-	if level := filer.Role.Level(); level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
+	level := filer.Role.Level()
+	if level == procedure.Community || level == procedure.Street || filer.Role == procedure.Resident ||
 		filer.Role == procedure.Service {
 		filer.Unit = f.c.District
 	}

@@ -88,7 +88,7 @@ func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 	if key != "" {
 		q = q.Where("id = ?", key)
 	}
-	return db.List(q, table+" of "+number, func(row bodyRow) (storedRow, error) { return storedRow{row.ID, row.Seq, row.Body}, nil })
+	return db.List(q, table+" of "+number, func(row bodyRow) (storedRow, error) { return storedRow{key: row.ID, seq: row.Seq, body: row.Body}, nil })
 }
 
 // shelf caches one case's rows of one projection table during a fold, and tracks which have changed.

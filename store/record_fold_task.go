@@ -221,7 +221,9 @@ func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	case ahead: // its holder begins afresh
 		t.Worst, t.Since, t.Stood = "", new(db.Clean(e.At)), nil
 	default: // it is back with one who was late
-		t.Card, t.Worst, t.Since = red, red, nil
+		t.Card = red
+		t.Worst = red
+		t.Since = nil
 	}
 }
 
@@ -252,7 +254,9 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	if t.WasHeldBack {
 		f.c.Correction = nil
 	}
-	t.ActorName, t.ActorUser, t.ActorFor = e.Actor.Title(), e.Actor.User, e.Actor.For
+	t.ActorName = e.Actor.Title()
+	t.ActorUser = e.Actor.User
+	t.ActorFor = e.Actor.For
 	if t.Back, err = f.returnTarget(t, p); err != nil {
 		return err
 	}
@@ -260,7 +264,8 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 		f.c.countReturn(p.Stage, t.Back, p.Round, db.Clean(e.At))
 	}
 	t.Disputed = disputedFields(e.Fields)
-	if pending := f.c.Correction; pending != nil && p.Stage == procedure.ConfirmationStage && p.Answer == procedure.Reconsider {
+	pending := f.c.Correction
+	if pending != nil && p.Stage == procedure.ConfirmationStage && p.Answer == procedure.Reconsider {
 		if !pending.Holds {
 			f.c.Reconsidered = pending.Seq
 		}
@@ -384,7 +389,9 @@ func foldTaskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	t.ClosedAt = new(db.Clean(e.At))
 	t.WhyClosed, t.DropCause = p.Why, p.Cause
 	t.Card = ""
-	t.Paused, t.AllRecused, t.Suspended = false, false, nil
+	t.Paused = false
+	t.AllRecused = false
+	t.Suspended = nil
 	t.Unmanned = t.Unmanned && p.Reason() == procedure.DropSilent // papers say that nobody could answer
 	if p.Reason() == procedure.DropSilent {
 		f.putTaskSpell(t)

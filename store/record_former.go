@@ -25,7 +25,8 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 		return nil
 	}
 	var rows []eventRow
-	if err := r.db.Read(ctx).Select("case_number, data").Where("case_number IN ? AND seq = 1", numbers).Find(&rows).Error; err != nil {
+	err := r.db.Read(ctx).Select("case_number, data").Where("case_number IN ? AND seq = 1", numbers).Find(&rows).Error
+	if err != nil {
 		return fmt.Errorf("read how the cases began: %w", err)
 	}
 	for _, row := range rows {
@@ -45,7 +46,9 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 			if err != nil {
 				return fmt.Errorf("notices of %s: %w", n.Case, err)
 			}
-			n.What, n.Least, n.Basis = as.What, as.Least, as.Basis
+			n.What = as.What
+			n.Least = as.Least
+			n.Basis = as.Basis
 		}
 	}
 	return nil
@@ -56,6 +59,6 @@ var legacyOutsideCourts = []string{procedure.Time, "业主、居民"}
 
 // completeLegacyWait returns w, with Outside set (it is nobody's delay) if an early release recorded it as a wait for time or residents.
 func completeLegacyWait(w record.Wait) record.Wait {
-	w.Outside = w.Outside || w.What == "" && slices.Contains(legacyOutsideCourts, w.Court)
+	w.Outside = w.Outside || (w.What == "" && slices.Contains(legacyOutsideCourts, w.Court))
 	return w
 }

@@ -83,7 +83,8 @@ func completeBallotCount(tx *gorm.DB, e *procedure.Event) error {
 		return nil
 	}
 	var result string
-	if err := tx.Table("ballots").Select("result").Where("case_number = ? AND n = ?", e.Case, p.Ballot).Scan(&result).Error; err != nil {
+	err := tx.Table("ballots").Select("result").Where("case_number = ? AND n = ?", e.Case, p.Ballot).Scan(&result).Error
+	if err != nil {
 		return fmt.Errorf("read the result of the ballot: %w", err)
 	}
 	if result != "" {

@@ -64,7 +64,7 @@ func parseCaseNumber(number string) (_ caseSeries, serial int64, ok bool) {
 	}
 	year, _ := strconv.Atoi(part[3])
 	serial, _ = strconv.ParseInt(part[4], 10, 64)
-	return caseSeries{part[1], part[2], year}, serial, true
+	return caseSeries{district: part[1], prefix: part[2], year: year}, serial, true
 }
 
 // SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a malformed number.

@@ -61,7 +61,8 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 // which is counted from the events and not from the damaged rows.
 func (s *Store) Refold(ctx context.Context, number string) error {
 	return s.db.Script(ctx, func(c *db.Script) error {
-		if _, err := db.One[chainRow](c.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number)); err != nil {
+		_, err := db.One[chainRow](c.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number))
+		if err != nil {
 			return err
 		}
 		if _, err := s.lockChains(c.TX, []string{number}); err != nil {

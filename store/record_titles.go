@@ -25,7 +25,9 @@ func completeStart(tx *gorm.DB, e *procedure.Event) error {
 // copyInput copies a command's opinion, fields and files into e. An answer that corrects the form also gets the new
 // title.
 func copyInput(e *procedure.Event, c record.Command) error {
-	e.Note, e.Fields, e.Files = c.Opinion, c.Fields, c.Files
+	e.Note = c.Opinion
+	e.Fields = c.Fields
+	e.Files = c.Files
 	var p procedure.Answered
 	if c.Amended == nil || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || p.Amends.Title != "" {
 		return nil

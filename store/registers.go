@@ -51,7 +51,8 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 	if err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
 	}
-	if err := entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error; err != nil {
+	err = entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
 	}
 	rows := map[string]int{}
@@ -180,7 +181,9 @@ func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 	if err != nil {
 		return err
 	}
-	row.ID, row.Unit, row.Name = e.RowID, e.Unit, cells[0].RegisterCell
+	row.ID = e.RowID
+	row.Unit = e.Unit
+	row.Name = cells[0].RegisterCell
 	entry := record.RegisterEntry{Case: e.source(), ImportedBy: e.ImportedBy, At: db.Moment(e.At), State: e.State}
 	for _, stored := range cells[1:] {
 		cell := stored.RegisterCell

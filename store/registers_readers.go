@@ -105,7 +105,8 @@ func rowKey(p procedure.Registered, number string, values map[string]json.RawMes
 // see an entry's case can read the entry. It is safe to repeat, and to run from several processes at once.
 func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	var numbers []string
-	if err := s.db.Read(ctx).Table(entriesTable).Where("readers = ''").Distinct().Order("case_number").Pluck("case_number", &numbers).Error; err != nil {
+	err := s.db.Read(ctx).Table(entriesTable).Where("readers = ''").Distinct().Order("case_number").Pluck("case_number", &numbers).Error
+	if err != nil {
 		return fmt.Errorf("look for register entries without readers: %w", err)
 	}
 	return s.refoldInBatches(ctx, numbers, func(tx *gorm.DB, w rowset) error { return saveEntries(tx, w.entries) })

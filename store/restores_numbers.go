@@ -98,7 +98,8 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 	if serial < state.known {
 		return Numbering{}, db.Conflict(CodeCounter, "数据里已经编到 %s，最后发出的编号不能是更小的 %s", series.number(state.known), series.number(serial))
 	}
-	if err := db.Once(tx, "id").Create(&settingRow{ID: state.setting, Value: strconv.FormatInt(state.known, 10)}).Error; err != nil {
+	err = db.Once(tx, "id").Create(&settingRow{ID: state.setting, Value: strconv.FormatInt(state.known, 10)}).Error
+	if err != nil {
 		return Numbering{}, fmt.Errorf("keep the restored number: %w", err)
 	}
 	result := tx.Exec("UPDATE counters SET n = ? WHERE district = ? AND prefix = ? AND year = ?", serial, series.district, series.prefix, series.year)
@@ -113,7 +114,8 @@ func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSerie
 		return restore, nil, err
 	}
 	var districts []string
-	if err := tx.Raw("SELECT DISTINCT district FROM units WHERE district <> '' ORDER BY district").Scan(&districts).Error; err != nil {
+	err = tx.Raw("SELECT DISTINCT district FROM units WHERE district <> '' ORDER BY district").Scan(&districts).Error
+	if err != nil {
 		return restore, nil, fmt.Errorf("read the districts: %w", err)
 	}
 	firstYear := restore.LastYear
@@ -124,7 +126,7 @@ func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSerie
 	for _, district := range districts {
 		for year := firstYear; year <= restore.LastYear; year++ {
 			for _, prefix := range prefixes {
-				all = append(all, caseSeries{district, prefix, year})
+				all = append(all, caseSeries{district: district, prefix: prefix, year: year})
 			}
 		}
 	}

@@ -93,7 +93,8 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 			name string
 		}{{personal.Private, personal.Private.Title()}, {personal.Names, "名单"}} {
 			var n int64
-			if err := s.queryRollParts(tx, p.part).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&n).Error; err != nil {
+			err := s.queryRollParts(tx, p.part).Where("number = ? AND COALESCE(erased, 0) = 0", number).Count(&n).Error
+			if err != nil {
 				return fmt.Errorf("look for the roll: %w", err)
 			}
 			if n > 0 {

@@ -40,7 +40,8 @@ func (r *Reader) Setting(ctx context.Context, name string) (string, bool, error)
 // ListSettings returns the values whose names begin with prefix, by name.
 func (r *Reader) ListSettings(ctx context.Context, prefix string) (map[string]string, error) {
 	var rows []settingRow
-	if err := r.db.Read(ctx).Where("id BETWEEN ? AND ?", prefix, prefix+string(unicode.MaxRune)).Find(&rows).Error; err != nil {
+	err := r.db.Read(ctx).Where("id BETWEEN ? AND ?", prefix, prefix+string(unicode.MaxRune)).Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the settings: %w", err)
 	}
 	values := map[string]string{}

@@ -16,7 +16,8 @@ import (
 func testAccountWhole(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, b)
-	boss, post := record.User{ID: "boss", Name: "示例-管"}, record.Post{ID: "boss-1", User: "boss", Unit: "none", Role: "admin", From: "2026-01-01"}
+	boss := record.User{ID: "boss", Name: "示例-管"}
+	post := record.Post{ID: "boss-1", User: "boss", Unit: "none", Role: "admin", From: "2026-01-01"}
 	storetest.Refused(t, b.CreateAccount(ctx, boss, "hash", post), store.CodeUnit)
 	_, _, err := b.UserByLogin(ctx, "boss")
 	storetest.Refused(t, err, store.CodeUser)

@@ -157,49 +157,49 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		script func(dueCase)
 		want   []record.Alteration
 	}{
-		{"a late answer", func(c dueCase) { c.answer(14, true, nil) }, nil},
-		{"an answer that has waited for the engine", func(c dueCase) { c.answer(14, false, nil) }, nil},
-		{"a correction after the end", func(c dueCase) {
+		{name: "a late answer", script: func(c dueCase) { c.answer(14, true, nil) }, want: nil},
+		{name: "an answer that has waited for the engine", script: func(c dueCase) { c.answer(14, false, nil) }, want: nil},
+		{name: "a correction after the end", script: func(c dueCase) {
 			c.Ends(procedure.Completed)
 			c.on(14, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}})
 			c.submitFor(t, b)
-		}, []record.Alteration{corrected}},
-		{"a proposal", func(c dueCase) { c.on(14, procedure.CorrectionProposed, procedure.Proposal{}) }, nil},
-		{"an earlier day typed in time", earlierDay(9, 8), []record.Alteration{earlier}},
-		{"an earlier day that is late too", earlierDay(14, 12), []record.Alteration{earlier}},
-		{"an earlier day that makes it timely", earlierDay(14, 9), []record.Alteration{earlier, moved}},
-		{"a corrected day that stays late", correctDay(11), []record.Alteration{earlier}},
-		{"a corrected day that makes it timely", correctDay(9), []record.Alteration{earlier, moved}},
-		{"an extension in time", func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) }, nil},
-		{"an extension by an operator who holds the task", func(c dueCase) {
+		}, want: []record.Alteration{corrected}},
+		{name: "a proposal", script: func(c dueCase) { c.on(14, procedure.CorrectionProposed, procedure.Proposal{}) }, want: nil},
+		{name: "an earlier day typed in time", script: earlierDay(9, 8), want: []record.Alteration{earlier}},
+		{name: "an earlier day that is late too", script: earlierDay(14, 12), want: []record.Alteration{earlier}},
+		{name: "an earlier day that makes it timely", script: earlierDay(14, 9), want: []record.Alteration{earlier, moved}},
+		{name: "a corrected day that stays late", script: correctDay(11), want: []record.Alteration{earlier}},
+		{name: "a corrected day that makes it timely", script: correctDay(9), want: []record.Alteration{earlier, moved}},
+		{name: "an extension in time", script: func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) }, want: nil},
+		{name: "an extension by an operator who holds the task", script: func(c dueCase) {
 			c.on(2, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "XW-01", User: "ops"}})
 			c.extend(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 9, 20)
-		}, []record.Alteration{record.AlteredOwnDeadline}},
-		{"a supplement that the holder supplies himself", detour(12, holder.User), []record.Alteration{record.AlteredOwnDeadline}},
-		{"the same without a later day", detour(10, holder.User), nil},
-		{"a supplement by another", detour(12, "applicant"), nil},
-		{"a repetition after another's work", detour(12, "applicant", holder.User), nil},
-		{"a join that the other case undoes", join(procedure.SystemEngine, 15), []record.Alteration{record.AlteredOwnDeadline}},
-		{"an undone join that leaves the day", join(procedure.SystemEngine, 10), nil},
-		{"a join that an operator undoes", join(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 15), nil},
-		{"a new decision on another's correction", reconsider, []record.Alteration{corrected}},
-		{"an own pause that moves the day", ownPause(11), []record.Alteration{record.AlteredOwnDeadline}},
-		{"an own pause that leaves the day", ownPause(10), nil},
-		{"an extension afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, []record.Alteration{moved}},
-		{"a shorter period afterwards", func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, nil},
-		{"a pause in time", pause(9), nil},
-		{"a pause afterwards", pause(12), []record.Alteration{moved}},
-		{"an answer in a pause after the red card", func(c dueCase) {
+		}, want: []record.Alteration{record.AlteredOwnDeadline}},
+		{name: "a supplement that the holder supplies himself", script: detour(12, holder.User), want: []record.Alteration{record.AlteredOwnDeadline}},
+		{name: "the same without a later day", script: detour(10, holder.User), want: nil},
+		{name: "a supplement by another", script: detour(12, "applicant"), want: nil},
+		{name: "a repetition after another's work", script: detour(12, "applicant", holder.User), want: nil},
+		{name: "a join that the other case undoes", script: join(procedure.SystemEngine, 15), want: []record.Alteration{record.AlteredOwnDeadline}},
+		{name: "an undone join that leaves the day", script: join(procedure.SystemEngine, 10), want: nil},
+		{name: "a join that an operator undoes", script: join(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 15), want: nil},
+		{name: "a new decision on another's correction", script: reconsider, want: []record.Alteration{corrected}},
+		{name: "an own pause that moves the day", script: ownPause(11), want: []record.Alteration{record.AlteredOwnDeadline}},
+		{name: "an own pause that leaves the day", script: ownPause(10), want: nil},
+		{name: "an extension afterwards", script: func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, want: []record.Alteration{moved}},
+		{name: "a shorter period afterwards", script: func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, want: nil},
+		{name: "a pause in time", script: pause(9), want: nil},
+		{name: "a pause afterwards", script: pause(12), want: []record.Alteration{moved}},
+		{name: "an answer in a pause after the red card", script: func(c dueCase) {
 			c.on(11, procedure.TaskReminded, procedure.Reminded{Task: c.task, Rung: procedure.RungRed})
 			c.clock(procedure.ClockPaused, 12, 1, 10)
 			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task})
 			c.answer(14, false, nil)
-		}, []record.Alteration{moved}},
-		{"the next period", restart(15), nil},
-		{"the same period from another day", restart(12), []record.Alteration{moved}},
-		{"a round called off in time", func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }, nil},
-		{"a round called off afterwards", func(c dueCase) { c.callOff(14, procedure.DropUnneeded) }, []record.Alteration{moved}},
-		{"an offer that has become moot", func(c dueCase) { c.callOff(14, procedure.DropMoot) }, nil},
+		}, want: []record.Alteration{moved}},
+		{name: "the next period", script: restart(15), want: nil},
+		{name: "the same period from another day", script: restart(12), want: []record.Alteration{moved}},
+		{name: "a round called off in time", script: func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }, want: nil},
+		{name: "a round called off afterwards", script: func(c dueCase) { c.callOff(14, procedure.DropUnneeded) }, want: []record.Alteration{moved}},
+		{name: "an offer that has become moot", script: func(c dueCase) { c.callOff(14, procedure.DropMoot) }, want: nil},
 	}
 	names, want := map[string]string{}, map[record.Alteration][]string{}
 	for i, route := range routes {

@@ -160,7 +160,8 @@ func testWatched(t *testing.T, b storetest.Bundle) {
 		return hash
 	}
 	old := hash()
-	declined, confirmed := propose(record.Watched{User: "li", Password: "$one"}), propose(record.Watched{User: "li", Password: "$two"})
+	declined := propose(record.Watched{User: "li", Password: "$one"})
+	confirmed := propose(record.Watched{User: "li", Password: "$two"})
 	require.NoError(t, decide(declined, "sun", ops.Declined))
 	storetest.Refused(t, decide(confirmed, "admin", ops.Confirmed), opsstore.CodeSame)
 	require.Equal(t, old, hash())

@@ -77,21 +77,21 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 		}
 	}
 	return []latenessRoute{
-		{"a late answer", true, 1, func(c dueCase) { c.answer(14, true, nil) }},
-		{"an answer that has waited for the engine", false, 0, func(c dueCase) { c.answer(14, false, nil) }},
-		{"a pause in time", false, 0, pauses(9)},
-		{"a pause afterwards", true, 1, pauses(12)},
-		{"a new period in time", false, 0, extends(engine, 9)},
-		{"a new period afterwards", true, 1, extends(engine, 12)},
-		{"an operator's extension", false, 0, extends(operator, 12)},
-		{"a new calendar", false, 0, extends(procedure.SystemSchedule, 12)},
-		{"a new plan without a new election day", true, 0, func(c dueCase) {
+		{name: "a late answer", wasLate: true, counted: 1, script: func(c dueCase) { c.answer(14, true, nil) }},
+		{name: "an answer that has waited for the engine", wasLate: false, counted: 0, script: func(c dueCase) { c.answer(14, false, nil) }},
+		{name: "a pause in time", wasLate: false, counted: 0, script: pauses(9)},
+		{name: "a pause afterwards", wasLate: true, counted: 1, script: pauses(12)},
+		{name: "a new period in time", wasLate: false, counted: 0, script: extends(engine, 9)},
+		{name: "a new period afterwards", wasLate: true, counted: 1, script: extends(engine, 12)},
+		{name: "an operator's extension", wasLate: false, counted: 0, script: extends(operator, 12)},
+		{name: "a new calendar", wasLate: false, counted: 0, script: extends(procedure.SystemSchedule, 12)},
+		{name: "a new plan without a new election day", wasLate: true, counted: 0, script: func(c dueCase) {
 			planned := calendar.Deadline{Anchor: inSeptember(12).Start().Add(12 * time.Hour), Due: inSeptember(20).End()}
 			c.on(12, procedure.ClockRedated, procedure.Clocked{Clock: "pay", Deadline: planned})
 			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: &planned.Due})
 		}},
-		{"a confirmed correction", false, 0, corrects(1, 12)},
-		{"a correction whose confirmer decides again", true, 1, func(c dueCase) {
+		{name: "a confirmed correction", wasLate: false, counted: 0, script: corrects(1, 12)},
+		{name: "a correction whose confirmer decides again", wasLate: true, counted: 1, script: func(c dueCase) {
 			c.on(12, procedure.CorrectionProposed, procedure.Proposal{})
 			c.submitFor(t, b)
 			proposal, task, stage := int64(len(c.Events)), c.Number+".90", procedure.ConfirmationStage
@@ -99,52 +99,52 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 			c.on(12, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: stage, Round: 1, Answer: procedure.Reconsider})
 			corrects(proposal, 12)(c)
 		}},
-		{"a correction alone", true, 1, corrects(0, 12)},
-		{"a new period a day after a correction", true, 1, corrects(1, 13)},
-		{"a correction of the new period", true, 1, func(c dueCase) {
+		{name: "a correction alone", wasLate: true, counted: 1, script: corrects(0, 12)},
+		{name: "a new period a day after a correction", wasLate: true, counted: 1, script: corrects(1, 13)},
+		{name: "a correction of the new period", wasLate: true, counted: 1, script: func(c dueCase) {
 			c.extend(engine, 11, 15)
 			corrects(1, 12)(c)
 		}},
-		{"a confirmed earlier day in a pause", false, 0, datesBack(true)},
-		{"an earlier day alone in a pause", true, 1, datesBack(false)},
-		{"a timely answer taken back", false, 0, takesBack(9)},
-		{"a late answer taken back", true, 1, takesBack(12)},
-		{"called off in time", false, 0, func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }},
-		{"called off afterwards", true, 1, func(c dueCase) { c.callOff(12, procedure.DropUnneeded) }},
-		{"a withdrawal after too short an extension", true, 1, func(c dueCase) {
+		{name: "a confirmed earlier day in a pause", wasLate: false, counted: 0, script: datesBack(true)},
+		{name: "an earlier day alone in a pause", wasLate: true, counted: 1, script: datesBack(false)},
+		{name: "a timely answer taken back", wasLate: false, counted: 0, script: takesBack(9)},
+		{name: "a late answer taken back", wasLate: true, counted: 1, script: takesBack(12)},
+		{name: "called off in time", wasLate: false, counted: 0, script: func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }},
+		{name: "called off afterwards", wasLate: true, counted: 1, script: func(c dueCase) { c.callOff(12, procedure.DropUnneeded) }},
+		{name: "a withdrawal after too short an extension", wasLate: true, counted: 1, script: func(c dueCase) {
 			c.extend(operator, 14, 12)
 			c.callOff(14, procedure.DropCaseEnded)
 		}},
-		{"a silence", false, 1, func(c dueCase) { c.callOff(11, procedure.DropSilent) }},
-		{"an offer that ends", false, 0, func(c dueCase) { c.callOff(12, procedure.DropMoot) }},
-		{"moot after a red card", true, 1, func(c dueCase) {
+		{name: "a silence", wasLate: false, counted: 1, script: func(c dueCase) { c.callOff(11, procedure.DropSilent) }},
+		{name: "an offer that ends", wasLate: false, counted: 0, script: func(c dueCase) { c.callOff(12, procedure.DropMoot) }},
+		{name: "moot after a red card", wasLate: true, counted: 1, script: func(c dueCase) {
 			c.on(11, procedure.TaskReminded, procedure.Reminded{Task: c.task, Rung: procedure.RungRed})
 			c.callOff(12, procedure.DropMoot)
 		}},
-		{"blocked in time", false, 0, func(c dueCase) {
+		{name: "blocked in time", wasLate: false, counted: 0, script: func(c dueCase) {
 			c.on(9, procedure.TaskBlocked, procedure.Tasked{Task: c.task})
 			c.callOff(12, procedure.DropCaseEnded)
 		}},
-		{"transferred in a pause", true, 1, func(c dueCase) {
+		{name: "transferred in a pause", wasLate: true, counted: 1, script: func(c dueCase) {
 			c.pause(12)
 			c.on(12, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: other})
 			c.answer(14, false, nil)
 		}},
-		{"delegated and withdrawn", true, 1, func(c dueCase) {
+		{name: "delegated and withdrawn", wasLate: true, counted: 1, script: func(c dueCase) {
 			own := &procedure.Redated{Due: new(inSeptember(12).End()), Overdue: &procedure.Overdue{Due: inSeptember(10).End()}}
 			c.on(12, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActDelegate, Holder: other, Late: true, Deadline: own})
 			c.callOff(12, procedure.DropCaseEnded)
 		}},
-		{"only the total period ends late", true, 0, func(c dueCase) {
+		{name: "only the total period ends late", wasLate: true, counted: 0, script: func(c dueCase) {
 			c.answer(9, false, nil)
 			c.clock(procedure.ClockStopped, 12, 1, 10)
 		}},
-		{"a display that runs out", false, 0, func(c dueCase) {
+		{name: "a display that runs out", wasLate: false, counted: 0, script: func(c dueCase) {
 			c.answer(9, false, nil)
 			c.on(9, procedure.WaitOpened, procedure.Waiting{Wait: "1", What: "pay", Court: procedure.Time})
 			c.clock(procedure.ClockStopped, 11, 1, 10)
 		}},
-		{"still paused", true, 0, func(c dueCase) { c.pause(12) }},
+		{name: "still paused", wasLate: true, counted: 0, script: func(c dueCase) { c.pause(12) }},
 	}
 }
 

@@ -25,7 +25,8 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 	storetest.SaveTree(t, b)
 	director := procedure.Actor{User: "tao", Name: "示例-陶", Unit: "0101", Role: procedure.CommunityDirector}
 	for i := range n {
-		number, by := fmt.Sprintf("XW-ZR-2026-%03d", i+1), oneOf(r, storetest.Initiator, storetest.Initiator, storetest.Initiator, director)
+		number := fmt.Sprintf("XW-ZR-2026-%03d", i+1)
+		by := oneOf(r, storetest.Initiator, storetest.Initiator, storetest.Initiator, director)
 		title := ""
 		for range 2 + r.IntN(5) {
 			title += oneOf(r, "防", "汛", "物资", "𠮷", "a", "B", "７", "-", " ", "%", `"`, "é")
@@ -98,8 +99,8 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 		}
 		want := slices.DeleteFunc(slices.Clone(all), func(c record.Case) bool {
 			text := record.NormalizeForSearch(strings.Join([]string{c.Number, c.Title, c.Initiator, c.InitiatorName}, "\n"))
-			if f.Kind != "" && c.Kind != f.Kind || f.State != "" && c.State != f.State || f.Unit != "" && c.Unit != "0101" ||
-				f.Open != nil && c.State.Open() != *f.Open || strings.TrimSpace(f.Phrase) != "" && !strings.Contains(text, record.NormalizeForSearch(f.Phrase)) {
+			if (f.Kind != "" && c.Kind != f.Kind) || (f.State != "" && c.State != f.State) || (f.Unit != "" && c.Unit != "0101") ||
+				(f.Open != nil && c.State.Open() != *f.Open) || (strings.TrimSpace(f.Phrase) != "" && !strings.Contains(text, record.NormalizeForSearch(f.Phrase))) {
 				return true
 			}
 			_, hidden := b.Case(ctx, scope, c.Number)

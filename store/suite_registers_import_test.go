@@ -26,7 +26,8 @@ func testRegisterImports(t *testing.T, b storetest.Bundle) {
 		}
 		return all
 	}
-	head, rows := record.RegisterImport{Kind: storetest.Kind, Unit: "0101", File: "a.xlsx", By: "示例-经办", At: storetest.Now.AddDate(0, 0, 5)}, []record.ImportedRow{row("示例医院", "示例-乙"), row("示例学校", "示例-丙")}
+	head := record.RegisterImport{Kind: storetest.Kind, Unit: "0101", File: "a.xlsx", By: "示例-经办", At: storetest.Now.AddDate(0, 0, 5)}
+	rows := []record.ImportedRow{row("示例医院", "示例-乙"), row("示例学校", "示例-丙")}
 	done, err := b.Store.ImportRegister(ctx, "XW", p, head, 0, rows)
 	require.NoError(t, err)
 	imported, err := b.Store.CountImportedRows(ctx, done.Kind)

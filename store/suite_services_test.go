@@ -110,7 +110,8 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 	for range 4 {
 		senders.Go(func() {
 			for range 2 {
-				if p, err := b.ClaimPush(ctx, sub.ID, storetest.Now, storetest.Now.Add(time.Minute)); assert.NoError(t, err) && p != nil {
+				p, err := b.ClaimPush(ctx, sub.ID, storetest.Now, storetest.Now.Add(time.Minute))
+				if assert.NoError(t, err) && p != nil {
 					claims.Add(1)
 				}
 			}

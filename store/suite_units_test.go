@@ -96,7 +96,8 @@ func testUnitNames(t *testing.T, b storetest.Bundle) {
 	addBelow(t, b, "XW-01", "0103", "银杏社区", procedure.Community)
 	require.Equal(t, "银杏社区（0103）", unitOf(t, b, "0103").Name)
 
-	closed, running := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{}`), storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now.Add(time.Minute), `{}`)
+	closed := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{}`)
+	running := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now.Add(time.Minute), `{}`)
 	closed.Task(storetest.Office, 1)
 	closeCase(t, b, closed)
 	storetest.AppendAll(t, b, running)

@@ -46,7 +46,8 @@ func (s *Store) SaveTableAnswers(ctx context.Context, unit string, answers map[s
 // TableAnswers returns the newest maxAnswers answers that SaveTableAnswers has stored for a unit, by question id.
 func (r *Reader) TableAnswers(ctx context.Context, unit string) (map[string]string, error) {
 	var rows []tableAnswerRow
-	if err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error; err != nil {
+	err := r.db.Read(ctx).Where("unit = ?", unit).Order("saved DESC, question").Limit(maxAnswers).Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the answers: %w", err)
 	}
 	return slicex.Index(rows, func(row tableAnswerRow) (string, string) { return row.Question, row.Answer }), nil

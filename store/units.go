@@ -88,7 +88,9 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
-	row.Former, row.MergedInto, row.Joined = old.Former, old.MergedInto, old.Joined
+	row.Former = old.Former
+	row.MergedInto = old.MergedInto
+	row.Joined = old.Joined
 	if row.Name == old.plainName() {
 		row.Name, row.OwnName = old.Name, old.OwnName
 	}

@@ -52,14 +52,16 @@ func JoinDefinitions(o *Reorganiser) error {
 		case row.District == o.To:
 		case taken[names[i]]:
 			o.AddEffect("区里已有事项「%s」，以后用区里的；街道的停用，在办的照常办完。", names[i])
-			if err := o.TX.Model(&definitionRow{}).Where("kind = ?", row.Kind).Update("retired", true).Error; err != nil {
+			err := o.TX.Model(&definitionRow{}).Where("kind = ?", row.Kind).Update("retired", true).Error
+			if err != nil {
 				return fmt.Errorf("retire the definition: %w", err)
 			}
 		default:
 			o.AddEffect("事项「%s」成为全区的事项，各个版本都保留。", names[i])
 		}
 	}
-	if err := o.TX.Exec("UPDATE definitions SET district = ?, revision = revision + 1 WHERE district = ?", o.To, o.Unit).Error; err != nil {
+	err = o.TX.Exec("UPDATE definitions SET district = ?, revision = revision + 1 WHERE district = ?", o.To, o.Unit).Error
+	if err != nil {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
 	o.AddEffect("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
@@ -94,7 +96,7 @@ func JoinRules(o *Reorganiser) error {
 	}
 	inUse := len(theirs) > 0
 	for _, u := range o.Before {
-		inUse = inUse || u.District == o.To && u.Level == procedure.Street
+		inUse = inUse || (u.District == o.To && u.Level == procedure.Street)
 	}
 	switch {
 	case len(own) == 0:

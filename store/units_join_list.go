@@ -73,7 +73,7 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
-		return it.Case == "" || it.ValidUntil != "" && it.ValidUntil < o.Day.String()
+		return it.Case == "" || (it.ValidUntil != "" && it.ValidUntil < o.Day.String())
 	})
 	if len(items) == 0 {
 		return nil

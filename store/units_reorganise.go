@@ -113,7 +113,8 @@ func DescribeCases(o *Reorganiser) error {
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
-	if err := o.TX.Table(tasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error; err != nil {
+	err = o.TX.Table(tasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error
+	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
 	to := o.After[o.To].Name

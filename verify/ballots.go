@@ -91,7 +91,7 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if (Weight{b.heads, b.area}) != who.Weight {
 		v.fail(ballotWeight, "第 %d 号：%d 人、%s 平方米；清册：%d 人、%s 平方米", index, b.heads, formatArea(b.area), who.Heads, formatArea(who.Area))
 	}
-	if who.paper || who.door && !(b.channel == "web" && v.head.Format == formatOverruled) {
+	if who.paper || (who.door && !(b.channel == "web" && v.head.Format == formatOverruled)) {
 		v.fail(ballotPaper, "第 %d 号替换了 %s 的纸质或入户票", index, b.voter)
 	}
 	who.n = b.n
@@ -166,8 +166,8 @@ func (v *recount) checkClosingLeaf() {
 		name        string
 		told, found Weight
 	}{
-		{"清册", c.totals.All, v.totals.All}, {"同意", c.totals.Yes, counted.Yes},
-		{"不同意", c.totals.No, counted.No}, {"弃权", c.totals.Abstain, counted.Abstain},
+		{name: "清册", told: c.totals.All, found: v.totals.All}, {name: "同意", told: c.totals.Yes, found: counted.Yes},
+		{name: "不同意", told: c.totals.No, found: counted.No}, {name: "弃权", told: c.totals.Abstain, found: counted.Abstain},
 	} {
 		if part.told != part.found {
 			v.fail(closeTotals, "%s：截止记录 %s，重新计票 %s", part.name, part.told, part.found)

@@ -80,7 +80,7 @@ func (v *recount) checkCheckpoints() {
 		} else {
 			v.warnIfSignedLate(max(last.size, 0), p, name)
 		}
-		all, last = append(all, namedCheckpoint{p, pointRoot, name}), p
+		all, last = append(all, namedCheckpoint{checkpoint: p, code: pointRoot, name: name}), p
 	}
 	if size := int64(len(v.leaves)); last.size != size {
 		v.fail(pointFinal, "最后一个检查点签到第 %d 条，账本有 %d 条", max(last.size, 0), size)
@@ -108,7 +108,7 @@ func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 			v.fail(pointPublished, "%s读不懂、签名无效，或者不是本次表决的", name)
 			continue
 		}
-		all = append(all, namedCheckpoint{p, pointPublished, name})
+		all = append(all, namedCheckpoint{checkpoint: p, code: pointPublished, name: name})
 	}
 	return all
 }

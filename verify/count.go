@@ -111,7 +111,9 @@ func checkArticle278(t Totals, silent, counting string) law278 {
 		silent = "none"
 	}
 	g := t.groups(silent, true)
-	all, part, yes := g["all"], g["participants"], g["yes"]
+	all := g["all"]
+	part := g["participants"]
+	yes := g["yes"]
 	return law278{Known: true, Satisfied: reachesRatio(part.Heads, all.Heads, 2, 3, false) && reachesRatio(part.Area, all.Area, 2, 3, false) &&
 		reachesRatio(yes.Heads, part.Heads, 3, 4, false) && reachesRatio(yes.Area, part.Area, 3, 4, false)}
 }

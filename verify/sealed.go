@@ -211,7 +211,9 @@ func (v *recount) checkSealedSums() {
 	if len(s.choices) != len(s.ballots) {
 		v.fail(listCount, "名单上 %d 人投了票，票表有 %d 张", len(s.choices), len(s.ballots))
 	}
-	v.totals.Yes, v.totals.No, v.totals.Abstain = s.counted.Yes, s.counted.No, s.counted.Abstain
+	v.totals.Yes = s.counted.Yes
+	v.totals.No = s.counted.No
+	v.totals.Abstain = s.counted.Abstain
 	var told Totals
 	switch {
 	case v.head.Format == formatWithheld && !v.head.AreasWithheld:

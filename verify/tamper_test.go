@@ -82,7 +82,7 @@ func editWord(line []byte, random *rand.Rand) ([]byte, string) {
 	for {
 		at := start + random.IntN(len(line)-start)
 		c := line[at]
-		if !(c >= '0' && c <= '9' || c >= 'a' && c <= 'z') || line[at-1] == '\\' {
+		if !((c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')) || line[at-1] == '\\' {
 			continue
 		}
 		next := byte('0' + random.IntN(10))

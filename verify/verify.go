@@ -206,8 +206,8 @@ func (v *recount) addLine(l line) {
 // readHeader parses the first line and runs the checks that need only the header. It returns false if the line is no header.
 func (v *recount) readHeader(text []byte) bool {
 	h := &v.head
-	if json.Unmarshal(text, h) != nil || h.Format != formatPlain && h.Format != formatOverruled && !isSealed(h.Format) ||
-		h.AreasWithheld && h.Format != formatWithheld {
+	if json.Unmarshal(text, h) != nil || (h.Format != formatPlain && h.Format != formatOverruled && !isSealed(h.Format)) ||
+		(h.AreasWithheld && h.Format != formatWithheld) {
 		return false
 	}
 	v.hasHeader = true

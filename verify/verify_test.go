@@ -98,147 +98,147 @@ func TestEveryCheckFails(t *testing.T) {
 		c     tamper
 		known func(*world) Known
 	}{
-		{"no question", []string{formatHeader}, header(func(w *world) { delete(w.head, "question") }), nil},
-		{"another format", []string{formatHeader}, header(func(w *world) { w.head["format"] = "gongzhi.vote/5" }), nil},
-		{"a strange line", []string{formatLines}, tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 4, []byte("{\"other\":1}\n")) }}, nil},
-		{"a field that is not known", []string{formatLines}, tamper{lines: func(w *world) {
+		{name: "no question", codes: []string{formatHeader}, c: header(func(w *world) { delete(w.head, "question") }), known: nil},
+		{name: "another format", codes: []string{formatHeader}, c: header(func(w *world) { w.head["format"] = "gongzhi.vote/5" }), known: nil},
+		{name: "a strange line", codes: []string{formatLines}, c: tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 4, []byte("{\"other\":1}\n")) }}, known: nil},
+		{name: "a field that is not known", codes: []string{formatLines}, c: tamper{lines: func(w *world) {
 			w.lines = append(w.lines, []byte(`{"checkpoint":{"size":49,"rood":"00"}}`+"\n"))
-		}}, nil},
-		{"more behind the line", []string{formatLines, pointCount}, tamper{lines: func(w *world) {
+		}}, known: nil},
+		{name: "more behind the line", codes: []string{formatLines, pointCount}, c: tamper{lines: func(w *world) {
 			w.lines[len(w.lines)-1] = append(bytes.TrimSpace(w.lines[len(w.lines)-1]), []byte("{}\n")...)
-		}, points: func(w *world) { w.points = append(w.points, w.points[len(w.points)-1]) }}, nil},
-		{"two kinds in a line", []string{formatLines}, tamper{lines: func(w *world) {
+		}, points: func(w *world) { w.points = append(w.points, w.points[len(w.points)-1]) }}, known: nil},
+		{name: "two kinds in a line", codes: []string{formatLines}, c: tamper{lines: func(w *world) {
 			w.lines = append(w.lines, []byte(`{"leaf":{"index":0,"text":""},"masked":{"voters":1}}`+"\n"))
-		}}, nil},
-		{"not JSON", []string{formatLines}, tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 4, []byte("x\n")) }}, nil},
-		{"a voter among the leaves", []string{formatLines}, tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 50, w.lines[1]) }}, nil},
-		{"an endless line", []string{formatLines}, tamper{sealed: func(w *world) { w.sealed = append(w.sealed, bytes.Repeat([]byte("x"), 2<<20)...) }}, nil},
-		{"a pseudonym that is none", []string{formatLines}, tamper{start: func(w *world) { w.voters[silentVoter].Pseudonym = "ABC" }}, nil},
-		{"the title changed after the export", []string{formatSeal}, tamper{sealed: func(w *world) {
+		}}, known: nil},
+		{name: "not JSON", codes: []string{formatLines}, c: tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 4, []byte("x\n")) }}, known: nil},
+		{name: "a voter among the leaves", codes: []string{formatLines}, c: tamper{lines: func(w *world) { w.lines = slices.Insert(w.lines, 50, w.lines[1]) }}, known: nil},
+		{name: "an endless line", codes: []string{formatLines}, c: tamper{sealed: func(w *world) { w.sealed = append(w.sealed, bytes.Repeat([]byte("x"), 2<<20)...) }}, known: nil},
+		{name: "a pseudonym that is none", codes: []string{formatLines}, c: tamper{start: func(w *world) { w.voters[silentVoter].Pseudonym = "ABC" }}, known: nil},
+		{name: "the title changed after the export", codes: []string{formatSeal}, c: tamper{sealed: func(w *world) {
 			w.sealed = bytes.Replace(w.sealed, []byte("外墙"), []byte("屋面"), 1)
-		}}, nil},
-		{"no seal", []string{formatSeal}, tamper{sealed: func(w *world) {
+		}}, known: nil},
+		{name: "no seal", codes: []string{formatSeal}, c: tamper{sealed: func(w *world) {
 			w.sealed = w.sealed[:bytes.LastIndex(w.sealed, []byte(`{"seal"`))]
-		}}, nil},
-		{"the seal written in another way", []string{formatSeal}, tamper{sealed: func(w *world) {
+		}}, known: nil},
+		{name: "the seal written in another way", codes: []string{formatSeal}, c: tamper{sealed: func(w *world) {
 			w.sealed = bytes.Replace(w.sealed, []byte(`{"seal":`), []byte(`{"seal": `), 1)
-		}}, nil},
-		{"another key", []string{formatSeal, keyKnown, pointSignature}, tamper{}, func(*world) Known { return Known{Key: otherKey} }},
-		{"the origin of another poll", []string{keyOrigin}, header(func(w *world) { w.head["origin"] = "gongzhi/XW-ZR-2026-001" }), nil},
-		{"a test without a denominator", []string{ruleTests, resultTests, resultOutcome}, header(func(w *world) {
+		}}, known: nil},
+		{name: "another key", codes: []string{formatSeal, keyKnown, pointSignature}, c: tamper{}, known: func(*world) Known { return Known{Key: otherKey} }},
+		{name: "the origin of another poll", codes: []string{keyOrigin}, c: header(func(w *world) { w.head["origin"] = "gongzhi/XW-ZR-2026-001" }), known: nil},
+		{name: "a test without a denominator", codes: []string{ruleTests, resultTests, resultOutcome}, c: header(func(w *world) {
 			w.rule()["tests"].([]any)[0].(map[string]any)["ratio"].(map[string]any)["den"] = 0
-		}), nil},
-		{"a test twice", []string{ruleTests, resultTests, resultOutcome}, tamper{start: func(w *world) {
+		}), known: nil},
+		{name: "a test twice", codes: []string{ruleTests, resultTests, resultOutcome}, c: tamper{start: func(w *world) {
 			tests := w.rule()["tests"].([]any)
 			w.rule()["tests"] = append(tests, tests[0])
-		}}, nil},
-		{"a test of a test", []string{ruleTests, resultTests, resultOutcome}, header(func(w *world) {
+		}}, known: nil},
+		{name: "a test of a test", codes: []string{ruleTests, resultTests, resultOutcome}, c: header(func(w *world) {
 			w.rule()["tests"].([]any)[0].(map[string]any)["part"] = "all"
-		}), nil},
-		{"a mode of silence that is none", []string{ruleTests, resultTests, resultOutcome}, header(func(w *world) { w.rule()["silent"] = "yes" }), nil},
-		{"a unit that the rule does not admit", []string{ruleCounting}, header(func(w *world) { w.rule()["counting"] = []string{"household"} }), nil},
-		{"a window without length", []string{windowSane, ballotWindow}, header(func(w *world) { w.head["opens"] = w.head["closes"] }), nil},
-		{"a voter twice", []string{rollUnique}, tamper{start: func(w *world) { w.voters = append(w.voters, w.voters[2]) }}, nil},
-		{"two heads", []string{rollWeight}, tamper{start: func(w *world) { w.voters[silentVoter].Heads = 2 }}, nil},
-		{"an owner without area", []string{rollWeight}, tamper{start: func(w *world) { w.voters[silentVoter].Area = 0 }}, nil},
-		{"a name changed", []string{rollMasked}, tamper{lines: func(w *world) { w.lines[3] = bytes.Replace(w.lines[3], []byte("张"), []byte("李"), 1) }}, nil},
-		{"no fingerprint", []string{rollMasked}, tamper{lines: func(w *world) { w.lines = slices.Delete(w.lines, 41, 42) }}, nil},
-		{"0.01 m² more published", []string{rollTotal}, header(func(w *world) {
+		}), known: nil},
+		{name: "a mode of silence that is none", codes: []string{ruleTests, resultTests, resultOutcome}, c: header(func(w *world) { w.rule()["silent"] = "yes" }), known: nil},
+		{name: "a unit that the rule does not admit", codes: []string{ruleCounting}, c: header(func(w *world) { w.rule()["counting"] = []string{"household"} }), known: nil},
+		{name: "a window without length", codes: []string{windowSane, ballotWindow}, c: header(func(w *world) { w.head["opens"] = w.head["closes"] }), known: nil},
+		{name: "a voter twice", codes: []string{rollUnique}, c: tamper{start: func(w *world) { w.voters = append(w.voters, w.voters[2]) }}, known: nil},
+		{name: "two heads", codes: []string{rollWeight}, c: tamper{start: func(w *world) { w.voters[silentVoter].Heads = 2 }}, known: nil},
+		{name: "an owner without area", codes: []string{rollWeight}, c: tamper{start: func(w *world) { w.voters[silentVoter].Area = 0 }}, known: nil},
+		{name: "a name changed", codes: []string{rollMasked}, c: tamper{lines: func(w *world) { w.lines[3] = bytes.Replace(w.lines[3], []byte("张"), []byte("李"), 1) }}, known: nil},
+		{name: "no fingerprint", codes: []string{rollMasked}, c: tamper{lines: func(w *world) { w.lines = slices.Delete(w.lines, 41, 42) }}, known: nil},
+		{name: "0.01 m² more published", codes: []string{rollTotal}, c: header(func(w *world) {
 			w.head["roll"].(map[string]any)["all"] = Weight{40, 40*8000 + 780 + 1}
-		}), nil},
-		{"a gap", []string{ledgerIndex}, tamper{points: func(w *world) { w.leaves[5].Index++ }}, nil},
-		{"one leaf more", []string{ledgerSize}, header(func(w *world) { w.head["leaves"] = 50 }), nil},
-		{"a leaf that says nothing", []string{ledgerSyntax}, tamper{leaves: func(w *world) { insertLeaf(w, "hello\n") }}, nil},
-		{"a leaf with a number in another form", []string{ledgerSyntax}, tamper{leaves: func(w *world) {
+		}), known: nil},
+		{name: "a gap", codes: []string{ledgerIndex}, c: tamper{points: func(w *world) { w.leaves[5].Index++ }}, known: nil},
+		{name: "one leaf more", codes: []string{ledgerSize}, c: header(func(w *world) { w.head["leaves"] = 50 }), known: nil},
+		{name: "a leaf that says nothing", codes: []string{ledgerSyntax}, c: tamper{leaves: func(w *world) { insertLeaf(w, "hello\n") }}, known: nil},
+		{name: "a leaf with a number in another form", codes: []string{ledgerSyntax}, c: tamper{leaves: func(w *world) {
 			insertLeaf(w, strings.Replace(w.leaves[0].Text, "n 1", "n 01", 1))
-		}}, nil},
-		{"a leaf with a time in another form", []string{ledgerSyntax}, tamper{leaves: func(w *world) {
+		}}, known: nil},
+		{name: "a leaf with a time in another form", codes: []string{ledgerSyntax}, c: tamper{leaves: func(w *world) {
 			insertLeaf(w, strings.Replace(w.leaves[0].Text, ".000000Z", ",000000Z", 1))
-		}}, nil},
-		{"a leaf that goes on", []string{ledgerSyntax}, tamper{leaves: func(w *world) { insertLeaf(w, w.leaves[0].Text+"more 1\n") }}, nil},
-		{"a leaf of another poll", []string{ledgerPoll}, first(func(b *ballotLeaf) { b.poll = "XW-ZR-2026-001" }), nil},
-		{"a closing leaf of another poll", []string{ledgerPoll}, tamper{closing: func(w *world) { w.closing.poll = "XW-ZR-2026-001" }}, nil},
-		{"back in time", []string{ledgerOrder}, first(func(b *ballotLeaf) { b.at = b.at.Add(-1001 * time.Millisecond) }), nil},
-		{"another rule", []string{ballotRule}, first(func(b *ballotLeaf) { b.rule = "cc278.ordinary" }), nil},
-		{"a stranger", []string{ballotVoter}, tamper{start: func(w *world) {
+		}}, known: nil},
+		{name: "a leaf that goes on", codes: []string{ledgerSyntax}, c: tamper{leaves: func(w *world) { insertLeaf(w, w.leaves[0].Text+"more 1\n") }}, known: nil},
+		{name: "a leaf of another poll", codes: []string{ledgerPoll}, c: first(func(b *ballotLeaf) { b.poll = "XW-ZR-2026-001" }), known: nil},
+		{name: "a closing leaf of another poll", codes: []string{ledgerPoll}, c: tamper{closing: func(w *world) { w.closing.poll = "XW-ZR-2026-001" }}, known: nil},
+		{name: "back in time", codes: []string{ledgerOrder}, c: first(func(b *ballotLeaf) { b.at = b.at.Add(-1001 * time.Millisecond) }), known: nil},
+		{name: "another rule", codes: []string{ballotRule}, c: first(func(b *ballotLeaf) { b.rule = "cc278.ordinary" }), known: nil},
+		{name: "a stranger", codes: []string{ballotVoter}, c: tamper{start: func(w *world) {
 			b := w.ballots[len(w.ballots)-1]
 			b.voter, b.n = id(99), 1
 			w.ballots = append(w.ballots, b)
-		}}, nil},
-		{"a version is missing", []string{ballotVersion}, first(func(b *ballotLeaf) { b.n = 2; b.voter = id(silentVoter); b.area = 8000 + silentVoter }), nil},
-		{"changed though not allowed", []string{ballotRevision}, header(func(w *world) { w.head["revisable"] = false }), nil},
-		{"paper replaced", []string{ballotPaper}, first(func(b *ballotLeaf) { b.channel = "paper" }), nil},
-		{"0.01 m² more", []string{ballotWeight}, first(func(b *ballotLeaf) { b.area++ }), nil},
-		{"two heads in a ballot", []string{ballotWeight}, first(func(b *ballotLeaf) { b.heads++ }), nil},
-		{"perhaps", []string{ballotChoice}, tamper{start: func(w *world) { w.ballots[47].choice = "perhaps" }}, nil},
-		{"by fax", []string{ballotChannel}, first(func(b *ballotLeaf) { b.channel = "fax" }), nil},
-		{"at the close", []string{ballotWindow}, tamper{start: func(w *world) { w.ballots[47].at = closes }}, nil},
-		{"a web ballot marked as late", []string{ballotWindow}, enteredLate("web", 47, 1), nil},
-		{"a timely ballot marked as late", []string{ballotWindow}, enteredLate("paper", 46, 2), nil},
-		{"fewer late ballots than the ledger has", []string{ballotLate}, enteredLate("paper", 47, 0), nil},
-		{"late ballots that were signed before the close", []string{ballotLate, ballotWindow}, enteredLate("paper", 0, 48), nil},
-		{"before the opening", []string{ballotWindow}, tamper{start: func(w *world) { w.ballots[0].at = opens.Add(-time.Microsecond) }}, nil},
-		{"never closed", []string{closeOnce}, tamper{closing: func(w *world) { w.closing = nil }}, nil},
-		{"closed twice", []string{closeOnce, closeLast}, tamper{leaves: func(w *world) {
+		}}, known: nil},
+		{name: "a version is missing", codes: []string{ballotVersion}, c: first(func(b *ballotLeaf) { b.n = 2; b.voter = id(silentVoter); b.area = 8000 + silentVoter }), known: nil},
+		{name: "changed though not allowed", codes: []string{ballotRevision}, c: header(func(w *world) { w.head["revisable"] = false }), known: nil},
+		{name: "paper replaced", codes: []string{ballotPaper}, c: first(func(b *ballotLeaf) { b.channel = "paper" }), known: nil},
+		{name: "0.01 m² more", codes: []string{ballotWeight}, c: first(func(b *ballotLeaf) { b.area++ }), known: nil},
+		{name: "two heads in a ballot", codes: []string{ballotWeight}, c: first(func(b *ballotLeaf) { b.heads++ }), known: nil},
+		{name: "perhaps", codes: []string{ballotChoice}, c: tamper{start: func(w *world) { w.ballots[47].choice = "perhaps" }}, known: nil},
+		{name: "by fax", codes: []string{ballotChannel}, c: first(func(b *ballotLeaf) { b.channel = "fax" }), known: nil},
+		{name: "at the close", codes: []string{ballotWindow}, c: tamper{start: func(w *world) { w.ballots[47].at = closes }}, known: nil},
+		{name: "a web ballot marked as late", codes: []string{ballotWindow}, c: enteredLate("web", 47, 1), known: nil},
+		{name: "a timely ballot marked as late", codes: []string{ballotWindow}, c: enteredLate("paper", 46, 2), known: nil},
+		{name: "fewer late ballots than the ledger has", codes: []string{ballotLate}, c: enteredLate("paper", 47, 0), known: nil},
+		{name: "late ballots that were signed before the close", codes: []string{ballotLate, ballotWindow}, c: enteredLate("paper", 0, 48), known: nil},
+		{name: "before the opening", codes: []string{ballotWindow}, c: tamper{start: func(w *world) { w.ballots[0].at = opens.Add(-time.Microsecond) }}, known: nil},
+		{name: "never closed", codes: []string{closeOnce}, c: tamper{closing: func(w *world) { w.closing = nil }}, known: nil},
+		{name: "closed twice", codes: []string{closeOnce, closeLast}, c: tamper{leaves: func(w *world) {
 			w.leaves = append(w.leaves, leafLine{Index: int64(len(w.leaves)), Text: w.closing.String()})
-		}}, nil},
-		{"a ballot behind the close", []string{closeLast, ballotWindow}, tamper{closing: func(w *world) {
+		}}, known: nil},
+		{name: "a ballot behind the close", codes: []string{closeLast, ballotWindow}, c: tamper{closing: func(w *world) {
 			b := w.ballots[0]
 			b.n = 3
 			b.at = w.closing.at
 			b.channel = "paper"
 			b.choice = "yes"
 			w.after = append(w.after, b)
-		}}, nil},
-		{"closed early", []string{closeTime}, tamper{closing: func(w *world) { w.closing.at = closes.Add(-time.Microsecond) }}, nil},
-		{"one ballot more in the closing leaf", []string{closeBallots}, tamper{closing: func(w *world) { w.closing.ballots++ }}, nil},
-		{"0.01 m² more in the closing leaf", []string{closeTotals}, tamper{closing: func(w *world) { w.closing.totals.Yes.Area++ }}, nil},
-		{"more signed than are silent", []string{closeSigned}, tamper{closing: func(w *world) { w.closing.totals.Signed.Heads = 5 }}, nil},
-		{"one signed that the rule does not know of", []string{closeSigned}, tamper{
+		}}, known: nil},
+		{name: "closed early", codes: []string{closeTime}, c: tamper{closing: func(w *world) { w.closing.at = closes.Add(-time.Microsecond) }}, known: nil},
+		{name: "one ballot more in the closing leaf", codes: []string{closeBallots}, c: tamper{closing: func(w *world) { w.closing.ballots++ }}, known: nil},
+		{name: "0.01 m² more in the closing leaf", codes: []string{closeTotals}, c: tamper{closing: func(w *world) { w.closing.totals.Yes.Area++ }}, known: nil},
+		{name: "more signed than are silent", codes: []string{closeSigned}, c: tamper{closing: func(w *world) { w.closing.totals.Signed.Heads = 5 }}, known: nil},
+		{name: "one signed that the rule does not know of", codes: []string{closeSigned}, c: tamper{
 			start:   func(w *world) { w.rule()["silent"] = "abstainIfSigned" },
 			closing: func(w *world) { w.closing.totals.Signed = Weight{1, 8000} },
-		}, nil},
-		{"a root beside the signed one", []string{pointForm}, tamper{points: func(w *world) { w.points[1].Root = w.points[0].Root }}, nil},
-		{"a size beside the signed one", []string{pointForm}, tamper{points: func(w *world) { w.points[1].Size++ }}, nil},
-		{"a checkpoint of another hand", []string{pointSignature}, tamper{points: func(w *world) {
+		}, known: nil},
+		{name: "a root beside the signed one", codes: []string{pointForm}, c: tamper{points: func(w *world) { w.points[1].Root = w.points[0].Root }}, known: nil},
+		{name: "a size beside the signed one", codes: []string{pointForm}, c: tamper{points: func(w *world) { w.points[1].Size++ }}, known: nil},
+		{name: "a checkpoint of another hand", codes: []string{pointSignature}, c: tamper{points: func(w *world) {
 			w.secret = otherSecret
 			w.points[1] = w.point(t, 20, w.root(t, 20), opens.Add(21*time.Second))
 			w.secret = signKey
-		}}, nil},
-		{"a checkpoint that goes back", []string{pointGrowth}, tamper{points: func(w *world) { w.points[1], w.points[2] = w.points[2], w.points[1] }}, nil},
-		{"a checkpoint twice", []string{pointGrowth}, tamper{points: func(w *world) { w.points = slices.Insert(w.points, 1, w.points[1]) }}, nil},
-		{"a checkpoint of another ledger", []string{pointRoot}, tamper{points: func(w *world) {
+		}}, known: nil},
+		{name: "a checkpoint that goes back", codes: []string{pointGrowth}, c: tamper{points: func(w *world) { w.points[1], w.points[2] = w.points[2], w.points[1] }}, known: nil},
+		{name: "a checkpoint twice", codes: []string{pointGrowth}, c: tamper{points: func(w *world) { w.points = slices.Insert(w.points, 1, w.points[1]) }}, known: nil},
+		{name: "a checkpoint of another ledger", codes: []string{pointRoot}, c: tamper{points: func(w *world) {
 			w.points[1] = w.point(t, 20, w.root(t, 19), opens.Add(21*time.Second))
-		}}, nil},
-		{"a checkpoint of more than there is", []string{pointRoot, pointFinal}, tamper{points: func(w *world) {
+		}}, known: nil},
+		{name: "a checkpoint of more than there is", codes: []string{pointRoot, pointFinal}, c: tamper{points: func(w *world) {
 			w.points = append(w.points, w.point(t, 60, w.root(t, 49), closes.Add(time.Minute)))
-		}}, nil},
-		{"the last checkpoint is missing", []string{pointFinal}, tamper{points: func(w *world) { w.points = w.points[:len(w.points)-1] }}, nil},
-		{"everything written anew after publication", []string{pointPublished}, first(func(b *ballotLeaf) { b.at = b.at.Add(time.Microsecond) }), func(*world) Known {
+		}}, known: nil},
+		{name: "the last checkpoint is missing", codes: []string{pointFinal}, c: tamper{points: func(w *world) { w.points = w.points[:len(w.points)-1] }}, known: nil},
+		{name: "everything written anew after publication", codes: []string{pointPublished}, c: first(func(b *ballotLeaf) { b.at = b.at.Add(time.Microsecond) }), known: func(*world) Known {
 			return Known{Key: verifyKey, Checkpoints: published(newWorld(t, tamper{}))}
 		}},
-		{"a known checkpoint of another hand", []string{pointPublished}, tamper{}, func(w *world) Known {
+		{name: "a known checkpoint of another hand", codes: []string{pointPublished}, c: tamper{}, known: func(w *world) Known {
 			return Known{Checkpoints: []string{(&world{secret: otherSecret}).point(t, 20, w.root(t, 20), opens).Note}}
 		}},
-		{"a checkpoint is missing", []string{pointCount}, tamper{lines: func(w *world) {
+		{name: "a checkpoint is missing", codes: []string{pointCount}, c: tamper{lines: func(w *world) {
 			w.lines = slices.Delete(w.lines, len(w.lines)-3, len(w.lines)-2)
-		}}, nil},
-		{"another root in the result", []string{resultLedger}, header(func(w *world) { w.result()["root"] = strings.Repeat("0", 64) }), nil},
-		{"one vote more in the result", []string{resultTotals}, header(func(w *world) {
+		}}, known: nil},
+		{name: "another root in the result", codes: []string{resultLedger}, c: header(func(w *world) { w.result()["root"] = strings.Repeat("0", 64) }), known: nil},
+		{name: "one vote more in the result", codes: []string{resultTotals}, c: header(func(w *world) {
 			w.result()["totals"].(map[string]any)["yes"] = w.totals().Yes.plus(Weight{1, 0})
-		}), nil},
-		{"another numerator", []string{resultTests}, header(func(w *world) { w.result()["tests"].([]testResult)[2].Left++ }), nil},
-		{"a test said to be met", []string{resultTests}, header(func(w *world) { w.result()["tests"].([]testResult)[2].Met = false }), nil},
-		{"a test is missing", []string{resultTests}, header(func(w *world) { w.result()["tests"] = w.result()["tests"].([]testResult)[:3] }), nil},
-		{"another verdict", []string{resultOutcome}, header(func(w *world) { w.result()["outcome"] = "rejected" }), nil},
-		{"art. 278 said to be missed", []string{resultArticle278}, tamper{
+		}), known: nil},
+		{name: "another numerator", codes: []string{resultTests}, c: header(func(w *world) { w.result()["tests"].([]testResult)[2].Left++ }), known: nil},
+		{name: "a test said to be met", codes: []string{resultTests}, c: header(func(w *world) { w.result()["tests"].([]testResult)[2].Met = false }), known: nil},
+		{name: "a test is missing", codes: []string{resultTests}, c: header(func(w *world) { w.result()["tests"] = w.result()["tests"].([]testResult)[:3] }), known: nil},
+		{name: "another verdict", codes: []string{resultOutcome}, c: header(func(w *world) { w.result()["outcome"] = "rejected" }), known: nil},
+		{name: "art. 278 said to be missed", codes: []string{resultArticle278}, c: tamper{
 			start:  func(w *world) { w.rule()["art278"] = false },
 			header: func(w *world) { w.result()["law278"] = law278{Known: true} },
-		}, nil},
-		{"art. 278 left out", []string{resultArticle278}, tamper{
+		}, known: nil},
+		{name: "art. 278 left out", codes: []string{resultArticle278}, c: tamper{
 			start:  func(w *world) { w.rule()["art278"] = false },
 			header: func(w *world) { delete(w.result(), "law278") },
-		}, nil},
+		}, known: nil},
 	}
 	tested := map[string]bool{pointPace: true} // TestPaceWarns
 	for _, tc := range cases {

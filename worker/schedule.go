@@ -90,7 +90,7 @@ func (p *Prompter) Prompt(running context.Context) error {
 	ctx, cancel := context.WithTimeout(running, 30*time.Second)
 	defer cancel()
 	due, err := p.Due(ctx)
-	if err != nil || !due && p.retimed {
+	if err != nil || (!due && p.retimed) {
 		return err
 	}
 	if !due { // not at the start, which would wait for the engine's scheduler

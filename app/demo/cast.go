@@ -75,7 +75,8 @@ func (v *vote) listLetters() (all []letter, err error) {
 // castOnPaper has two users enter the same ballot paper.
 func (v *vote) castOnPaper(l letter, choice ballot.Choice) error {
 	for _, login := range []string{v.organiser, v.witness} {
-		if err := v.post(login, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil); err != nil {
+		err := v.post(login, "/polls/"+v.number+"/sheets", map[string]any{"voter": l.No, "choice": choice}, nil)
+		if err != nil {
 			return err
 		}
 	}

@@ -196,7 +196,8 @@ func (v *vote) publishRoll() error {
 		return err
 	}
 	var roll ballot.RollVersion
-	if err := c.Upload(v.ctx, "/polls/"+v.number+"/roll", "清册.csv", file, map[string]string{"accept": "true", "why": "首次导入"}, &roll); err != nil {
+	err = c.Upload(v.ctx, "/polls/"+v.number+"/roll", "清册.csv", file, map[string]string{"accept": "true", "why": "首次导入"}, &roll)
+	if err != nil {
 		return fmt.Errorf("导入清册：%w", err)
 	}
 	v.logf("导入清册：%d 行，%d 张表决票，核对码 %s…", roll.Lines, roll.Voters, roll.Fingerprint[:16])

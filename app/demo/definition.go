@@ -55,7 +55,8 @@ func (e *editor) editStep(what string, change func(d *flow.Definition)) func() e
 	return func() error {
 		change(&e.open.Definition)
 		e.logf("系统管理员%s", what)
-		if err := e.requestStep(designer, http.MethodPut, "", map[string]any{"definition": e.open.Definition})(); err != nil {
+		err := e.requestStep(designer, http.MethodPut, "", map[string]any{"definition": e.open.Definition})()
+		if err != nil {
 			return err
 		}
 		return e.post(designer, "/definitions/"+string(e.open.Kind)+"/proof", map[string]any{"definition": e.open.Definition}, &e.proof)
@@ -114,7 +115,9 @@ func (p *player) playOwnProcedure() error {
 // makeRoomLoan turns the template into 活动场地借用, with a deliberate flaw: the first answer skips the new approval stage.
 func makeRoomLoan(d *flow.Definition) {
 	own := procedure.Basis{Text: "本区设定", Tag: "D"}
-	d.Name, d.Prefix, d.Summary = "活动场地借用", "CD", "社区借用街道的场地，审批以后公示。"
+	d.Name = "活动场地借用"
+	d.Prefix = "CD"
+	d.Summary = "社区借用街道的场地，审批以后公示。"
 	d.Form = append(d.Form, flow.Field{Name: "day", Title: "哪天用", Type: procedure.FieldDate, Ahead: &flow.Period{N: 10, Unit: calendar.Workday}})
 	d.Order[0].Ask.Answers[0].Then = "hanging"
 	d.Order = slices.Insert(d.Order, 1,

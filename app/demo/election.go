@@ -211,7 +211,8 @@ func (r *communityElection) declinePartyElection() error {
 	own := *r.player
 	own.number = r.party
 	form := party.Form{Community: r.form.Community, Term: 5, Day: r.form.Day.AddDays(-30), Seats: 5}
-	if err := own.answerWithBody(r.secretary, party.Request.Name, procedure.Submit, map[string]any{"form": form}); err != nil {
+	err := own.answerWithBody(r.secretary, party.Request.Name, procedure.Submit, map[string]any{"form": form})
+	if err != nil {
 		return err
 	}
 	office := map[string]string{"jd01": "jd01.dang", "jd02": "jd02.zhu"}[r.street[:len("jd01")]]
@@ -223,7 +224,9 @@ func (r *communityElection) organise() error {
 	if err := r.chooseOrganisers(); err != nil {
 		return err
 	}
-	r.form.Mode, r.form.Chairs, r.form.Members = r.mode, 1, 3
+	r.form.Mode = r.mode
+	r.form.Chairs = 1
+	r.form.Members = 3
 	err := r.submitForm(r.organiser, election.Method.Name)
 	r.expect("只设 4 个名额：被拦下", apiclient.IsRefusal(err, "election.seats"), true)
 	return r.adoptMethod()
@@ -309,14 +312,15 @@ func (r *communityElection) countBallot() error {
 		login string
 		sheet rules.CountSheet
 		wrong int
-	}{{r.organiser, misread, 0}, {r.witness, r.sheet, 1}, {r.organiser, r.sheet, 0}} {
+	}{{login: r.organiser, sheet: misread, wrong: 0}, {login: r.witness, sheet: r.sheet, wrong: 1}, {login: r.organiser, sheet: r.sheet, wrong: 0}} {
 		name := personOf(e.login).Name
 		var sheet struct {
 			Agreed      bool
 			Differences []struct{ What string }
 		}
 		body := map[string]any{"station": r.form.Stations[0].Name, "count": e.sheet}
-		if err := r.post(e.login, fmt.Sprintf("/elections/%s/ballots/%d/sheets", r.number, r.ballot), body, &sheet); err != nil {
+		err := r.post(e.login, fmt.Sprintf("/elections/%s/ballots/%d/sheets", r.number, r.ballot), body, &sheet)
+		if err != nil {
 			return fmt.Errorf("%s 录入计票单：%w", name, err)
 		}
 		r.expect(name+"录入计票单，两人不一致的数字", len(sheet.Differences), e.wrong)
@@ -361,7 +365,8 @@ func (r *communityElection) certify() error {
 		return err
 	}
 	// The other stories need the demo's directors in their posts.
-	if err := r.answer(r.street, election.Appointment.Name, election.StandIn, "新主任还没有账号，由原主任代为登记。"); err != nil {
+	err := r.answer(r.street, election.Appointment.Name, election.StandIn, "新主任还没有账号，由原主任代为登记。")
+	if err != nil {
 		return err
 	}
 	if err := r.answer(r.chair, election.Handover.Name, procedure.Submit, ""); err != nil {

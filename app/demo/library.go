@@ -28,22 +28,22 @@ type sample struct {
 func templateSamples() []sample {
 	type words = map[string]string
 	return []sample{
-		{"deliberation", "sq0101.tao", words{"matter": "小广场增设座椅", "proposal": "老人晒太阳没有地方坐，建议沿花坛加六条长椅。", "parties": "周边楼栋的居民、物业",
+		{template: "deliberation", by: "sq0101.tao", texts: words{"matter": "小广场增设座椅", "proposal": "老人晒太阳没有地方坐，建议沿花坛加六条长椅。", "parties": "周边楼栋的居民、物业",
 			"scheme": "沿花坛北侧加六条带靠背的长椅。", "owner": "居委会环境委员", "outcome": "六条长椅已经装好。"}},
-		{"appraisal", "jd01.dang", words{"year": "2026 年度", "topics": "去年问题的整改，三个清单的进展。", "place": "9 点，街道三楼会议室"}},
-		{"major", "sq0101.jing", words{"detail": "党群服务中心屋顶漏水，拟支出 4.8 万元维修。", "outcome": "已经修好，实际支出 4.6 万元。"}},
-		{"pairing", "sq0101.jing", words{"partner": "示例中学", "needs": "假期里孩子没有地方去。", "offers": "周末开放操场，暑假派两位老师。",
+		{template: "appraisal", by: "jd01.dang", texts: words{"year": "2026 年度", "topics": "去年问题的整改，三个清单的进展。", "place": "9 点，街道三楼会议室"}},
+		{template: "major", by: "sq0101.jing", texts: words{"detail": "党群服务中心屋顶漏水，拟支出 4.8 万元维修。", "outcome": "已经修好，实际支出 4.6 万元。"}},
+		{template: "pairing", by: "sq0101.jing", texts: words{"partner": "示例中学", "needs": "假期里孩子没有地方去。", "offers": "周末开放操场，暑假派两位老师。",
 			"goals": "开放操场，合办暑托班。", "owner": "学校党支部副书记"}},
-		{"conference", "jd01.dang", words{"theme": "学校门口的交通", "agenda": "放学时段的停车和护学岗。", "place": "14 点，街道三楼会议室",
+		{template: "conference", by: "jd01.dang", texts: words{"theme": "学校门口的交通", "agenda": "放学时段的停车和护学岗。", "place": "14 点，街道三楼会议室",
 			"tasks": "划出临时停车位，排好护学岗。", "outcome": "停车位已经划好，护学岗已经上岗。"}},
-		{"matching", "sq0101.tao", words{"matter": "为独居老人每月义诊", "needs": "独居老人下楼看病不方便。", "provider": "示例卫生服务中心",
+		{template: "matching", by: "sq0101.tao", texts: words{"matter": "为独居老人每月义诊", "needs": "独居老人下楼看病不方便。", "provider": "示例卫生服务中心",
 			"offers": "每月一个上午，两位医生。", "scheme": "每月第一个周三在活动室义诊。", "funding": "不需要", "owner": "居委会卫生委员"}},
-		{"fund", "sq0101.jing", words{"matter": "老楼加装楼道扶手", "purpose": "给没有电梯的六栋楼装扶手。", "scheme": "六栋楼共装扶手 420 米。",
+		{template: "fund", by: "sq0101.jing", texts: words{"matter": "老楼加装楼道扶手", "purpose": "给没有电梯的六栋楼装扶手。", "scheme": "六栋楼共装扶手 420 米。",
 			"owner": "居委会副主任", "items": "材料和安装。"}},
-		{"recruitment", "jd01.jin", words{"batch": "2026 年秋季", "reason": "两人退休，一人调离。", "terms": "大专以上学历，笔试加面试。", "apply": "到街道服务大厅报名",
+		{template: "recruitment", by: "jd01.jin", texts: words{"batch": "2026 年秋季", "reason": "两人退休，一人调离。", "terms": "大专以上学历，笔试加面试。", "apply": "到街道服务大厅报名",
 			"list": "示例-甲（2026001）"}},
-		{"transfer", "sq0101.jing", words{"member": "示例-林迁", "destination": "石榴巷社区党总支", "dues": "2026 年 8 月"}},
-		{"survey", "jd01.jin", words{"theme": "物业服务", "method": "每栋楼随机抽五户，无记名。", "findings": "希望多清几次楼道。", "measures": "楼道改为每周清两次。"}},
+		{template: "transfer", by: "sq0101.jing", texts: words{"member": "示例-林迁", "destination": "石榴巷社区党总支", "dues": "2026 年 8 月"}},
+		{template: "survey", by: "jd01.jin", texts: words{"theme": "物业服务", "method": "每栋楼随机抽五户，无记名。", "findings": "希望多清几次楼道。", "measures": "楼道改为每周清两次。"}},
 	}
 }
 
@@ -100,7 +100,8 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 				day = bound
 			}
 			form[f.Name] = day.AddDays(21)
-			if decisive, err := calendar.ParseDate(v.Is); err == nil && (f.Ahead == nil || decisive.After(day.AddDays(21))) {
+			decisive, err := calendar.ParseDate(v.Is)
+			if err == nil && (f.Ahead == nil || decisive.After(day.AddDays(21))) {
 				form[f.Name] = decisive // a condition or a computed field reads it
 			}
 		case f.Type == procedure.FieldUnit:
@@ -154,7 +155,8 @@ func (w *walk) answerNext(d apiclient.CaseDetail) (bool, error) {
 		if o := t.Options; len(o) > 0 && o[0].Answer == flow.FileChild {
 			w.stepsByRound[round] = flow.Step{Result: flow.Result{Answer: flow.FileChild}}
 		}
-		if step, known := w.stepsByRound[round]; known && t.State == record.TaskOpen && step.Answer != procedure.Silent {
+		step, known := w.stepsByRound[round]
+		if known && t.State == record.TaskOpen && step.Answer != procedure.Silent {
 			return true, w.answerTask(t, step)
 		}
 	}
@@ -301,13 +303,13 @@ func (a *agenda) planTemplateCases() {
 			a.planInWeek(n, w.answerAllToday)
 		}
 	}
-	matched := a.newStory().newWalk(sample{"matching", "sq0101.tao", map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
+	matched := a.newStory().newWalk(sample{template: "matching", by: "sq0101.tao", texts: map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
 		"provider": "示例师范学院", "offers": "每周三个下午，四名学生。", "scheme": "在活动室开辅导班。", "funding": "不需要", "owner": "居委会文教委员"}})
 	a.planInWeek(19, matched.fileCase, matched.answerAllToday)
 	for i, r := range []struct{ topic, what, place string }{
-		{"垃圾、卫生", "装修垃圾堆了一个星期。", "5 号楼北侧"},
-		{"道路、绿化、设施损坏", "人行道的砖翘起来了，已经绊倒过人。", "小区南门外"},
-		{"停车、占道", "消防通道上天天停着车。", "2 号楼和 3 号楼之间"},
+		{topic: "垃圾、卫生", what: "装修垃圾堆了一个星期。", place: "5 号楼北侧"},
+		{topic: "道路、绿化、设施损坏", what: "人行道的砖翘起来了，已经绊倒过人。", place: "小区南门外"},
+		{topic: "停车、占道", what: "消防通道上天天停着车。", place: "2 号楼和 3 号楼之间"},
 	} {
 		p := a.newStory()
 		a.planInWeek(lastWeek-2+min(2*i, 2), p.reportStep(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, new(apiclient.ReportReceipt)),

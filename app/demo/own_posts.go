@@ -12,21 +12,21 @@ import (
 // district's own posts in 梧桐里街道 and 槐荫社区.
 func templateStaff() []Person {
 	return []Person{
-		{"mzj.min", "示例-闵政", []Seat{{"XW-MZJ", procedure.DepartmentClerk}}},
-		{"zjj.fang", "示例-房建", []Seat{{"XW-ZJJ", procedure.DepartmentClerk}}},
-		{"scj.shang", "示例-尚监", []Seat{{"XW-SCJ", procedure.DepartmentClerk}}},
-		{"jd01.fan", "示例-樊管", []Seat{{"XW-01", "own.street.分管领导"}}},
-		{"jd01.zheng", "示例-郑主", []Seat{{"XW-01", "own.street.主要领导"}}},
-		{"jd01.cai", "示例-蔡财", []Seat{{"XW-01", "own.street.财务"}}},
-		{"jd01.chu", "示例-楚纳", []Seat{{"XW-01", "own.street.出纳"}}},
-		{"sq0101.bao", "示例-包账", []Seat{{"0101", "own.community.报账员"}}},
-		{"sq0101.wei", "示例-卫委", []Seat{{"0101", "own.community.两委成员"}}},
-		{"sq0101.liang", "示例-梁委", []Seat{{"0101", "own.community.两委成员"}}},
-		{"sq0101.yuan", "示例-袁委", []Seat{{"0101", "own.community.两委成员"}}},
-		{"sq0101.lian", "示例-连党", []Seat{{"0101", "own.community.正式党员"}}},
-		{"sq0101.jie", "示例-介党", []Seat{{"0101", "own.community.正式党员"}}},
-		{"sq0101.chou", "示例-仇筹", []Seat{{"0101", "own.community.筹备组成员"}}},
-		{"sq0101.bei", "示例-贝筹", []Seat{{"0101", "own.community.筹备组成员"}}},
+		{Login: "mzj.min", Name: "示例-闵政", Posts: []Seat{{"XW-MZJ", procedure.DepartmentClerk}}},
+		{Login: "zjj.fang", Name: "示例-房建", Posts: []Seat{{"XW-ZJJ", procedure.DepartmentClerk}}},
+		{Login: "scj.shang", Name: "示例-尚监", Posts: []Seat{{"XW-SCJ", procedure.DepartmentClerk}}},
+		{Login: "jd01.fan", Name: "示例-樊管", Posts: []Seat{{"XW-01", "own.street.分管领导"}}},
+		{Login: "jd01.zheng", Name: "示例-郑主", Posts: []Seat{{"XW-01", "own.street.主要领导"}}},
+		{Login: "jd01.cai", Name: "示例-蔡财", Posts: []Seat{{"XW-01", "own.street.财务"}}},
+		{Login: "jd01.chu", Name: "示例-楚纳", Posts: []Seat{{"XW-01", "own.street.出纳"}}},
+		{Login: "sq0101.bao", Name: "示例-包账", Posts: []Seat{{"0101", "own.community.报账员"}}},
+		{Login: "sq0101.wei", Name: "示例-卫委", Posts: []Seat{{"0101", "own.community.两委成员"}}},
+		{Login: "sq0101.liang", Name: "示例-梁委", Posts: []Seat{{"0101", "own.community.两委成员"}}},
+		{Login: "sq0101.yuan", Name: "示例-袁委", Posts: []Seat{{"0101", "own.community.两委成员"}}},
+		{Login: "sq0101.lian", Name: "示例-连党", Posts: []Seat{{"0101", "own.community.正式党员"}}},
+		{Login: "sq0101.jie", Name: "示例-介党", Posts: []Seat{{"0101", "own.community.正式党员"}}},
+		{Login: "sq0101.chou", Name: "示例-仇筹", Posts: []Seat{{"0101", "own.community.筹备组成员"}}},
+		{Login: "sq0101.bei", Name: "示例-贝筹", Posts: []Seat{{"0101", "own.community.筹备组成员"}}},
 	}
 }
 
@@ -40,7 +40,8 @@ func seedOwnPosts(ctx context.Context, s Seeder) (map[procedure.Role]string, err
 		}
 		ids[role] = "post-of-" + p.Login
 		post := record.CustomPost{ID: ids[role], Owner: District, Title: role.Title(), Level: role.Level(), Role: role}
-		if err := s.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{post}}); err != nil && !isConflict(err) {
+		err := s.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{post}})
+		if err != nil && !isConflict(err) {
 			return nil, err
 		}
 	}

@@ -89,23 +89,23 @@ type application struct {
 func (a *agenda) planAdmissions() {
 	const statistics, trade, health = "tjj.sun", "swj.zhou", "wjj.wu"
 	for _, m := range []application{
-		{0, statistics, "劳动力抽样调查入户引导", "为调查员带路，向住户说明来意", 2, smooth},
-		{1, trade, "商铺促销横幅悬挂", "挨家动员沿街商铺挂横幅", 5, turnedDown},
-		{3, health, "夏季灭蚊药具发放", "在服务站设点，供居民自取", 1, slow},
-		{5, trade, "夜市摊位每晚清点", "每晚清点摊位，拍照留存", 2, opposed},
-		{8, health, "老年人免费体检预约", "在活动室帮不会用手机的老人预约", 1, completed},
-		{10, statistics, "企业月报代填", "替辖区企业填写月报", 3, turnedDown},
-		{12, trade, "一刻钟便民生活圈需求座谈", "请十位居民座谈一次", 2, slow},
-		{16, statistics, "住户收支记账户换户", "介绍调查员认识新抽中的住户", 3, slow},
-		{16, health, "急救培训场地借用", "借出活动室两个半天", 2, forgotten},
-		{17, trade, "旧家电回收点选址", "陪同踏勘，提出可以设点的位置", 5, completed},
-		{18, health, "托育需求问卷", "把问卷转发到居民群", 5, opposed},
-		{19, statistics, "人口变动抽样住址核对", "核对楼栋图上的门牌", 5, smooth},
-		{19, trade, "早餐网点分布核实", "指认已经歇业的网点", 2, unread},
-		{20, statistics, "时间利用调查预约", "替调查员约定上门的时间", 3, returned},
-		{20, health, "家庭医生义诊日", "腾出场地，张贴海报", 5, smooth},
-		{20, trade, "社区菜场价格牌更换", "联系菜场管理方", 1, orphaned},
-		{20, statistics, "个体经营户名录复核", "辨认名录上找不到的门面", 4, unread},
+		{week: 0, by: statistics, title: "劳动力抽样调查入户引导", work: "为调查员带路，向住户说明来意", communities: 2, fate: smooth},
+		{week: 1, by: trade, title: "商铺促销横幅悬挂", work: "挨家动员沿街商铺挂横幅", communities: 5, fate: turnedDown},
+		{week: 3, by: health, title: "夏季灭蚊药具发放", work: "在服务站设点，供居民自取", communities: 1, fate: slow},
+		{week: 5, by: trade, title: "夜市摊位每晚清点", work: "每晚清点摊位，拍照留存", communities: 2, fate: opposed},
+		{week: 8, by: health, title: "老年人免费体检预约", work: "在活动室帮不会用手机的老人预约", communities: 1, fate: completed},
+		{week: 10, by: statistics, title: "企业月报代填", work: "替辖区企业填写月报", communities: 3, fate: turnedDown},
+		{week: 12, by: trade, title: "一刻钟便民生活圈需求座谈", work: "请十位居民座谈一次", communities: 2, fate: slow},
+		{week: 16, by: statistics, title: "住户收支记账户换户", work: "介绍调查员认识新抽中的住户", communities: 3, fate: slow},
+		{week: 16, by: health, title: "急救培训场地借用", work: "借出活动室两个半天", communities: 2, fate: forgotten},
+		{week: 17, by: trade, title: "旧家电回收点选址", work: "陪同踏勘，提出可以设点的位置", communities: 5, fate: completed},
+		{week: 18, by: health, title: "托育需求问卷", work: "把问卷转发到居民群", communities: 5, fate: opposed},
+		{week: 19, by: statistics, title: "人口变动抽样住址核对", work: "核对楼栋图上的门牌", communities: 5, fate: smooth},
+		{week: 19, by: trade, title: "早餐网点分布核实", work: "指认已经歇业的网点", communities: 2, fate: unread},
+		{week: 20, by: statistics, title: "时间利用调查预约", work: "替调查员约定上门的时间", communities: 3, fate: returned},
+		{week: 20, by: health, title: "家庭医生义诊日", work: "腾出场地，张贴海报", communities: 5, fate: smooth},
+		{week: 20, by: trade, title: "社区菜场价格牌更换", work: "联系菜场管理方", communities: 1, fate: orphaned},
+		{week: 20, by: statistics, title: "个体经营户名录复核", work: "辨认名录上找不到的门面", communities: 4, fate: unread},
 	} {
 		a.planAdmission(m)
 	}
@@ -113,9 +113,16 @@ func (a *agenda) planAdmissions() {
 
 // planAdmission schedules the steps of an admission case week by week. m.fate decides which steps happen and where they stop.
 func (a *agenda) planAdmission(m application) {
-	p, f, n := a.newStory(), sampleform.Admission(), m.week
-	f.Title, f.Content, f.Need, f.Exit = m.title, m.work, "社区熟悉情况，居民信得过", "到期自动退出"
-	f.Legal, f.Training, f.Impact = "本年度工作计划（文号示例）", "提供一页操作说明", "居民自愿参加"
+	p := a.newStory()
+	f := sampleform.Admission()
+	n := m.week
+	f.Title = m.title
+	f.Content = m.work
+	f.Need = "社区熟悉情况，居民信得过"
+	f.Exit = "到期自动退出"
+	f.Legal = "本年度工作计划（文号示例）"
+	f.Training = "提供一页操作说明"
+	f.Impact = "居民自愿参加"
 	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
 	f.Contact = personOf(m.by).Name
 	asked, streets := directors[:m.communities], []string{"jd01.jin", "jd02.wei"}[:1+m.communities/4]
@@ -196,8 +203,8 @@ func (a *agenda) planVotes() {
 		week                int
 		title, effect, cost string
 	}{
-		{0, "雨污分流管网改造", "开挖主干道更换管网，工期 90 日。", "预算 45 万元，从住宅专项维修资金列支。"},
-		{14, "电动自行车充电棚", "在北门空地建 60 个充电位，工期 30 日。", "预算 12 万元，从公共收益列支。"},
+		{week: 0, title: "雨污分流管网改造", effect: "开挖主干道更换管网，工期 90 日。", cost: "预算 45 万元，从住宅专项维修资金列支。"},
+		{week: 14, title: "电动自行车充电棚", effect: "在北门空地建 60 个充电位，工期 30 日。", cost: "预算 12 万元，从公共收益列支。"},
 	} {
 		v := sampleVotes(a.newStory())[0]
 		v.form = sampleform.OwnersVote(m.title, m.effect)
@@ -213,7 +220,9 @@ func (a *agenda) planVotes() {
 		a.planInWeek(m.week+13, v.settleAndVerify)
 	}
 	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households
-	v.form.Title, v.form.Question, v.form.Effect = "单元门禁更新", "是否同意更新单元门禁？", "更换各单元的门禁，工期 15 日。"
+	v.form.Title = "单元门禁更新"
+	v.form.Question = "是否同意更新单元门禁？"
+	v.form.Effect = "更换各单元的门禁，工期 15 日。"
 	v.form.Cost = "预算 6 万元，由区财政补助，居民不出钱。"
 	a.planInWeek(19, v.propose, v.publishRoll)
 }

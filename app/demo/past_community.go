@@ -28,12 +28,20 @@ func (a *agenda) planNewCommunity() {
 		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.PartySecretary, "from": week(lastWeek)}))
 
 	p, f := a.newStory(), sampleform.Admission()
-	f.Title, f.Content, f.Need = "健康步道标识选点", "陪同踏勘，提出可以立标识的位置", "社区熟悉居民散步的路线"
-	f.Legal, f.Training, f.Impact, f.Exit, f.Contact = "本年度工作计划（文号示例）", "提供一页操作说明", "不入户", "到期自动退出", "示例-吴卫"
-	f.Start, f.End, f.Communities = week(lastWeek+8), week(lastWeek+10), []string{"0101", code}
+	f.Title = "健康步道标识选点"
+	f.Content = "陪同踏勘，提出可以立标识的位置"
+	f.Need = "社区熟悉居民散步的路线"
+	f.Legal = "本年度工作计划（文号示例）"
+	f.Training = "提供一页操作说明"
+	f.Impact = "不入户"
+	f.Exit = "到期自动退出"
+	f.Contact = "示例-吴卫"
+	f.Start = week(lastWeek + 8)
+	f.End = week(lastWeek + 10)
+	f.Communities = []string{"0101", code}
 	a.planInWeek(lastWeek, p.fileStep("wjj.wu", admission.Kind, f), p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
 
-	w := a.newStory().newWalk(sample{"appraisal", "jd02.zhu", map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
+	w := a.newStory().newWalk(sample{template: "appraisal", by: "jd02.zhu", texts: map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
 	w.community = code
 	a.planInWeek(lastWeek, w.fileCase)
 }

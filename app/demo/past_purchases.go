@@ -17,10 +17,16 @@ func (p *player) attachStep(login, stage string, answer procedure.Answer, form a
 func (a *agenda) planDisputedPurchase() {
 	p := a.newStory()
 	f := newHomeCareBuyer(p).form
-	f.Title, f.Communities, f.Start = "槐荫社区老年助餐服务", []string{"0101"}, week(18)
-	f.From, f.Until, f.Need = mustParseDate("2027-01-01"), mustParseDate("2027-12-31"), "工作日为老人供应午餐，行动不便的送到家。"
+	f.Title = "槐荫社区老年助餐服务"
+	f.Communities = []string{"0101"}
+	f.Start = week(18)
+	f.From = mustParseDate("2027-01-01")
+	f.Until = mustParseDate("2027-12-31")
+	f.Need = "工作日为老人供应午餐，行动不便的送到家。"
 	a.planInWeek(10, p.fileStep(buyerLogin, purchase.Kind, f), p.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[0]))
-	f.Survey, f.Asked, f.Heard = week(11), []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}, "居民希望少油少盐，已采纳。"
+	f.Survey = week(11)
+	f.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
+	f.Heard = "居民希望少油少盐，已采纳。"
 	f.ScoringRules = homeCareScoring()
 	a.planInWeek(12, p.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f), p.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
 		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil))
@@ -55,7 +61,8 @@ func (a *agenda) planGrants() {
 
 	const who = "示例-邻里互助社"
 	p := a.newStory()
-	f.Title, f.Needs = "梧桐里街道 2026 年公益创投", []grant.Need{{Community: "0101", Field: "助残", Text: "坐轮椅的居民出门要人陪"}}
+	f.Title = "梧桐里街道 2026 年公益创投"
+	f.Needs = []grant.Need{{Community: "0101", Field: "助残", Text: "坐轮椅的居民出门要人陪"}}
 	a.planInWeek(13, p.fileStep(buyerLogin, grant.Kind, f), p.answerStep(grant.Approval.Name, procedure.Agree, "", headLogin))
 	f.Last = week(17)
 	a.planInWeek(13, p.attachStep(buyerLogin, grant.Notice.Name, procedure.Publish, f))

@@ -63,7 +63,9 @@ func newHomeCareBuyer(p *player) *buyer {
 	f := sampleform.Purchase(mustParseDate("2026-08-03"), "0101", "0102", "0103")
 	f.Version = purchase.Procedure().Versions().Latest()
 	f.Contact = purchase.Contact{Name: personOf(buyerLogin).Name, Phone: "010-5550100", Address: "梧桐路 1 号"}
-	f.Title, f.Item, f.Deposit = "三个社区居家养老服务", "居家养老服务", 10_000_00
+	f.Title = "三个社区居家养老服务"
+	f.Item = "居家养老服务"
+	f.Deposit = 10_000_00
 	f.Start, f.From, f.Until = mustParseDate("2026-09-24"), mustParseDate("2026-12-01"), mustParseDate("2027-11-30")
 	return &buyer{player: p, form: f}
 }
@@ -131,7 +133,9 @@ func (b *buyer) playReviews() error {
 	if err := b.advanceTo("2026-08-11 10:00"); err != nil {
 		return err
 	}
-	b.form.Survey, b.form.Asked, b.form.Heard = mustParseDate("2026-08-10"), []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}, "居民希望增加助浴，已采纳。"
+	b.form.Survey = mustParseDate("2026-08-10")
+	b.form.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
+	b.form.Heard = "居民希望增加助浴，已采纳。"
 	b.form.ScoringRules = homeCareScoring()
 	if err := b.answerWithForm(purchase.Need.Name, procedure.Submit); err != nil {
 		return err
@@ -258,7 +262,9 @@ func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
 	}
-	b.form.SignedOn, b.form.ContractNo, b.form.PayWithin = mustParseDate("2026-11-20"), "WTL-2026-08", 30
+	b.form.SignedOn = mustParseDate("2026-11-20")
+	b.form.ContractNo = "WTL-2026-08"
+	b.form.PayWithin = 30
 	b.form.Parts = []purchase.Part{{Day: mustParseDate("2027-05-31"), Price: 456_000_00}, {Day: mustParseDate("2027-11-30"), Price: 456_000_00}}
 	if err := b.answerWithForm(purchase.Signature.Name, procedure.Submit); err != nil {
 		return err
@@ -266,7 +272,7 @@ func (b *buyer) signContract() error {
 	for _, duty := range []struct {
 		stage, day string
 		answer     procedure.Answer
-	}{{purchase.Contract.Name, "2026-11-24", procedure.Publish}, {purchase.Winner.Name, "2026-11-27", procedure.Submit}} {
+	}{{stage: purchase.Contract.Name, day: "2026-11-24", answer: procedure.Publish}, {stage: purchase.Winner.Name, day: "2026-11-27", answer: procedure.Submit}} {
 		if err := b.advanceToDueDay(duty.stage, duty.day); err != nil {
 			return err
 		}

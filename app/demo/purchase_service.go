@@ -11,11 +11,12 @@ func (b *buyer) playService() error {
 	for i, part := range []struct {
 		accept, pay string // the moment of the acceptance; the last day for the payment
 		bad         bool
-	}{{"2027-06-02 10:00", "2027-07-02", true}, {"2027-12-02 10:00", "2028-01-03", false}} {
+	}{{accept: "2027-06-02 10:00", pay: "2027-07-02", bad: true}, {accept: "2027-12-02 10:00", pay: "2028-01-03", bad: false}} {
 		if err := b.advanceTo(part.accept); err != nil {
 			return err
 		}
-		if err := b.answerAll(purchase.Opinion.Name, procedure.Satisfied, "", directors[:len(b.form.Communities)]...); err != nil {
+		err := b.answerAll(purchase.Opinion.Name, procedure.Satisfied, "", directors[:len(b.form.Communities)]...)
+		if err != nil {
 			return err
 		}
 		today := mustParseDate(part.accept[:len("2006-01-02")])
@@ -23,7 +24,8 @@ func (b *buyer) playService() error {
 			return err
 		}
 		if part.bad {
-			if err := b.acceptMilestone(i+1, today, contracts.Judged{Verdict: contracts.Rework, Why: "助浴少 12 次"}); err != nil {
+			err := b.acceptMilestone(i+1, today, contracts.Judged{Verdict: contracts.Rework, Why: "助浴少 12 次"})
+			if err != nil {
 				return err
 			}
 		}

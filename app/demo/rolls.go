@@ -50,7 +50,9 @@ func TingyuRoll() []ballot.Line {
 	for _, home := range generateHomes(1, 1, 5, 2)[:9] {
 		home.Code, home.Building = "5"+home.Code[1:], "5"
 		home.Owners = []ballot.Owner{{Name: "示例-听雨置业公司", ID: "91990101MA0000000X"}}
-		home.Buyer, home.Developer, home.Contact = "DEV", true, inventTelephone(202)
+		home.Buyer = "DEV"
+		home.Developer = true
+		home.Contact = inventTelephone(202)
 		lines = append(lines, home)
 	}
 	for i := range lines {

@@ -141,7 +141,8 @@ func (p *player) playUntilAdmittedWorkExpires() error {
 		if err := p.advanceTo(month); err != nil {
 			return err
 		}
-		if err := p.answerAll("progress", procedure.Report, "本期 6 人·天，支出正常，无加码", directors...); err != nil {
+		err := p.answerAll("progress", procedure.Report, "本期 6 人·天，支出正常，无加码", directors...)
+		if err != nil {
 			return err
 		}
 	}

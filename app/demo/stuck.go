@@ -109,7 +109,7 @@ func (s *incidentStory) isActivityFailing(number string) (failing bool, err erro
 		err := s.get("ops.bai", "/cases/"+number+"/inside", &in)
 		tries++
 		failing = len(in.Pending) > 0 && in.Pending[0].Attempt > 3
-		return failing || len(in.Pending) == 0 && tries > 30, err
+		return failing || (len(in.Pending) == 0 && tries > 30), err
 	})
 	return failing, err
 }

@@ -99,7 +99,8 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 	}
 	if r.Pending != "" {
 		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n", personOf("ops.bai").Name, personOf("dc.hua").Name)
-		if err := s.post("dc.hua", "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r); err != nil {
+		err := s.post("dc.hua", "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r)
+		if err != nil {
 			return err
 		}
 	}
@@ -195,7 +196,8 @@ func (s *incidentStory) expectEventLogsIntact() error {
 // withdrawOpenCases withdraws the story's remaining cases, so that they do not become overdue.
 func (s *incidentStory) withdrawOpenCases() error {
 	for _, l := range s.toWithdraw {
-		if err := s.actOnCase(l.login, l.number, map[string]any{"action": procedure.ActWithdraw, "opinion": "演示完毕"}); err != nil {
+		err := s.actOnCase(l.login, l.number, map[string]any{"action": procedure.ActWithdraw, "opinion": "演示完毕"})
+		if err != nil {
 			return err
 		}
 	}

@@ -135,7 +135,8 @@ func (s *incidentStory) makeUndelivered() error {
 		return fmt.Errorf("短信：%w", err)
 	}
 	target := map[string]any{"unit": "XW-WJJ", "user": "wjj.wu"}
-	if err := s.actOnCase("tjj.sun", number, map[string]any{"action": procedure.ActCopy, "target": target}); err != nil {
+	err = s.actOnCase("tjj.sun", number, map[string]any{"action": procedure.ActCopy, "target": target})
+	if err != nil {
 		return err
 	}
 	s.logf("%s 抄送 %s，短信被拒收（演示故障）", number, personOf("wjj.wu").Name)
@@ -278,7 +279,8 @@ func (s *incidentStory) makeRepeatedReturns() error {
 	s.toWithdraw = s.toWithdraw[:len(s.toWithdraw)-1] // the repair ends the case
 	s.registerExpectedIncident("circling", number, func(t *stagedIncident) error {
 		meeting := map[string]any{"unit": "XW-LXH", "user": "lxh.zhao"}
-		if err := s.applyRepair(t, map[string]any{"remedy": "copy", "reason": "请联席会议协调", "target": meeting}); err != nil {
+		err := s.applyRepair(t, map[string]any{"remedy": "copy", "reason": "请联席会议协调", "target": meeting})
+		if err != nil {
 			return err
 		}
 		s.logf("协调的结果：统计局撤回，修改测算后再申请")

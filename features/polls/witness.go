@@ -31,9 +31,11 @@ func NewWitness(at WitnessAddress, senders map[notify.Channel]notify.Sender) bal
 	w := ballot.Witness{Name: at.Name}
 	switch {
 	case at.URL != "":
-		w.Every, w.Send = webhookInterval, newChannelSender(senders[notify.Webhook], notify.Choice{URL: at.URL, Form: notify.Plain}, "")
+		w.Every = webhookInterval
+		w.Send = newChannelSender(senders[notify.Webhook], notify.Choice{URL: at.URL, Form: notify.Plain}, "")
 	case at.Mail != "":
-		w.Every, w.Send = mailInterval, newChannelSender(senders[notify.Mail], notify.Choice{Address: at.Mail}, mailPreamble)
+		w.Every = mailInterval
+		w.Send = newChannelSender(senders[notify.Mail], notify.Choice{Address: at.Mail}, mailPreamble)
 	default:
 		w.Every, w.Send = folderInterval, newFolderSender(at.Folder)
 	}

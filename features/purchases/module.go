@@ -70,7 +70,7 @@ func New(d Deps) (module.Module, Reads) {
 		{Name: "supplier-messages", Title: "通知供应商", Every: notifyEvery, AtStart: true, Run: service.NotifySuppliers},
 		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
-	return m, Reads{s.Reader, d.Store.Reader(), safe}
+	return m, Reads{Reader: s.Reader, core: d.Store.Reader(), offers: safe}
 }
 
 // keys derives the key of a case's offers from the key of the case.

@@ -32,7 +32,9 @@ func TestContractBook(t *testing.T) {
 	require.Nil(t, read(terms.Case))
 	for i, e := range []contracts.Entry{{Agreed: &terms}, {Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", PayBy: today, Asked: 20, Satisfied: 12,
 		Opinion: "送得晚", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Rework, Why: "常常晚到"}}}}} {
-		e.Key, e.By, e.At = string(rune('a'+i)), procedure.Actor{User: "zhou", Unit: "XW-01", Role: procedure.StreetOffice}, storetest.Now.UTC()
+		e.Key = string(rune('a' + i))
+		e.By = procedure.Actor{User: "zhou", Unit: "XW-01", Role: procedure.StreetOffice}
+		e.At = storetest.Now.UTC()
 		_, err := s.WriteContract(t.Context(), "c1", e, limits, today)
 		require.NoError(t, err)
 	}

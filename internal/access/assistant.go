@@ -24,7 +24,9 @@ func (p *Principal) AsSigners() []*Principal {
 			continue
 		}
 		for _, role := range RolesWithAssistants() {
-			a.post.Role, a.post.RoleName, a.post.Custom = role, role.Title(), ""
+			a.post.Role = role
+			a.post.RoleName = role.Title()
+			a.post.Custom = ""
 			signer := p.withPosts([]assignment{a})
 			signer.Represents = nil
 			signers = append(signers, signer)

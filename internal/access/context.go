@@ -33,7 +33,9 @@ func (dir *Directory) AuditActor(address string, who *Principal) record.AuditAct
 
 // fillAuditActor returns d with the user, the active post and its area filled in.
 func (p *Principal) fillAuditActor(d record.AuditActor) record.AuditActor {
-	d.By, d.Post, d.Area = p.Actor(), p.Active.UnitName+"·"+p.Active.Title(), p.Area
+	d.By = p.Actor()
+	d.Post = p.Active.UnitName + "·" + p.Active.Title()
+	d.Area = p.Area
 	return d
 }
 

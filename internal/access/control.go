@@ -37,7 +37,7 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 			seen[c.ID] = true
 			chain := append(slices.Clone(through), c)
 			earlier, known := found[c.By]
-			if !known || c.By != act.User && record.AnyReset(chain) && !record.AnyReset(earlier) { // a reset weighs more than a creation
+			if !known || (c.By != act.User && record.AnyReset(chain) && !record.AnyReset(earlier)) { // a reset weighs more than a creation
 				found[c.By] = chain
 			}
 			follow(c.By, c.At, chain)

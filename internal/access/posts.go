@@ -24,7 +24,11 @@ type assignment struct {
 // withPosts returns a copy of the principal with the given usable posts. The first becomes the active one.
 func (p *Principal) withPosts(usable []assignment) *Principal {
 	q, first := *p, usable[0]
-	q.usable, q.Active, q.District, q.Area, q.Disabled = usable, first.post, first.district, first.area, first.disabled
+	q.usable = usable
+	q.Active = first.post
+	q.District = first.district
+	q.Area = first.area
+	q.Disabled = first.disabled
 	return &q
 }
 

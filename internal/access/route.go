@@ -18,7 +18,8 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 	if p.Who == policy.InRole {
 		who = who.narrowTo(func(a assignment) bool { return slices.Contains(p.Roles, a.post.Role) })
 	}
-	if i := slices.IndexFunc(who.usable, func(a assignment) bool { return district != "" && a.district == district }); i >= 0 {
+	i := slices.IndexFunc(who.usable, func(a assignment) bool { return district != "" && a.district == district })
+	if i >= 0 {
 		who = who.Prefer(PostID(who.usable[i].post.ID))
 	}
 	if number != "" {

@@ -16,7 +16,7 @@ var Buyers = []procedure.Role{procedure.StreetOffice}
 // Buyers. Of several such seats it prefers the one in unit.
 func Buyer(who *Principal, unit string) (by procedure.Actor, may bool) {
 	for _, seat := range who.Seats("") {
-		if slices.Contains(Buyers, seat.Post.Role) && (!may || by.Unit != unit && seat.Post.Unit == unit) {
+		if slices.Contains(Buyers, seat.Post.Role) && (!may || (by.Unit != unit && seat.Post.Unit == unit)) {
 			by, may = seat.Actor, true
 		}
 	}
@@ -60,7 +60,7 @@ func Serves(post record.Post, roles []procedure.Role, unit string, units map[str
 		return false
 	}
 	above, of := units[post.Unit].Path, units[unit].Path
-	return post.Unit == unit || post.Role == procedure.StreetOffice && above != "" && strings.HasPrefix(of, above)
+	return post.Unit == unit || (post.Role == procedure.StreetOffice && above != "" && strings.HasPrefix(of, above))
 }
 
 // Seat is a post with the person who acts in it.

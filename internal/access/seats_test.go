@@ -92,11 +92,11 @@ func TestWhoOnlyReads(t *testing.T) {
 		change func(*office)
 		want   bool
 	}{
-		{"a reader only reads", func(*office) {}, true},
-		{"a reader with a second post acts", func(o *office) {
+		{name: "a reader only reads", change: func(*office) {}, want: true},
+		{name: "a reader with a second post acts", change: func(o *office) {
 			o.appoint("li", post("hill", procedure.StreetOffice))
-		}, false},
-		{"a reader who is a deputy acts", func(o *office) { o.delegate("wang", "li") }, false},
+		}, want: false},
+		{name: "a reader who is a deputy acts", change: func(o *office) { o.delegate("wang", "li") }, want: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

@@ -72,7 +72,7 @@ func servesUnit(post record.Post, unit string, units record.Tree) bool {
 // ConfersRights reports whether a post has the rights of a holder. If the holder names a user, the caller must compare the user too.
 // A user who is named without a role acts in any of their posts in the unit, except a read-only one.
 func ConfersRights(post record.Post, h procedure.Holder, units record.Tree) bool {
-	fits := post.Carries(h.Role) || h.User != "" && h.Role == "" && !post.Role.IsReadOnly()
+	fits := post.Carries(h.Role) || (h.User != "" && h.Role == "" && !post.Role.IsReadOnly())
 	return fits && servesUnit(post, h.Unit, units)
 }
 

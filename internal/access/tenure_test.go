@@ -25,23 +25,23 @@ func TestWhoActsForTheHolderOfATask(t *testing.T) {
 		holder procedure.Holder
 		want   bool
 	}{
-		{"the holder of the post does", clerk, office, true},
-		{"he does on his last day", until(today, clerk), office, true},
-		{"he does not on the day after", until(yesterday, clerk), office, false},
-		{"another post of the unit does not", post("river", procedure.StreetHead), office, false},
-		{"the same post of another unit does not", post("hill", procedure.StreetOffice), office, false},
-		{"a person who is named acts in any post of the unit", post("river", procedure.StreetHead), liByName, true},
-		{"he does not once he has left the unit", until(yesterday, clerk), liByName, false},
-		{"he does not in a post that only reads", post("river", procedure.UnitReader), liByName, false},
-		{"he does not in another post than the one named with him", post("river", procedure.StreetHead),
-			procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, false},
-		{"a colleague of the named person does not", clerk,
-			procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "wang"}, false},
-		{"the successor of a merged unit does", post("willow", procedure.CommunityDirector),
-			procedure.Holder{Unit: "elm", Role: procedure.CommunityDirector}, true},
-		{"the street's office acts for its purchase agent", clerk, agent, true},
-		{"the street's head does not act for the agent", post("river", procedure.StreetHead), agent, false},
-		{"another street's office does not act for the agent", post("hill", procedure.StreetOffice), agent, false},
+		{name: "the holder of the post does", post: clerk, holder: office, want: true},
+		{name: "he does on his last day", post: until(today, clerk), holder: office, want: true},
+		{name: "he does not on the day after", post: until(yesterday, clerk), holder: office, want: false},
+		{name: "another post of the unit does not", post: post("river", procedure.StreetHead), holder: office, want: false},
+		{name: "the same post of another unit does not", post: post("hill", procedure.StreetOffice), holder: office, want: false},
+		{name: "a person who is named acts in any post of the unit", post: post("river", procedure.StreetHead), holder: liByName, want: true},
+		{name: "he does not once he has left the unit", post: until(yesterday, clerk), holder: liByName, want: false},
+		{name: "he does not in a post that only reads", post: post("river", procedure.UnitReader), holder: liByName, want: false},
+		{name: "he does not in another post than the one named with him", post: post("river", procedure.StreetHead),
+			holder: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, want: false},
+		{name: "a colleague of the named person does not", post: clerk,
+			holder: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "wang"}, want: false},
+		{name: "the successor of a merged unit does", post: post("willow", procedure.CommunityDirector),
+			holder: procedure.Holder{Unit: "elm", Role: procedure.CommunityDirector}, want: true},
+		{name: "the street's office acts for its purchase agent", post: clerk, holder: agent, want: true},
+		{name: "the street's head does not act for the agent", post: post("river", procedure.StreetHead), holder: agent, want: false},
+		{name: "another street's office does not act for the agent", post: post("hill", procedure.StreetOffice), holder: agent, want: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			who := newOffice().signIn(t, "li", post("bureau", procedure.DepartmentClerk), c.post)
@@ -63,11 +63,11 @@ func TestAReaderWhoIsNamedReadsHisCopy(t *testing.T) {
 		to   procedure.Holder
 		want bool
 	}{
-		{"he reads a copy to himself", procedure.Holder{Unit: "river", User: "li"}, true},
-		{"he does not read a colleague's", procedure.Holder{Unit: "river", User: "wang"}, false},
-		{"he does not read another post's", procedure.Holder{Unit: "river", Role: procedure.StreetOffice}, false},
-		{"he does not read one to a post that he has left",
-			procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, false},
+		{name: "he reads a copy to himself", to: procedure.Holder{Unit: "river", User: "li"}, want: true},
+		{name: "he does not read a colleague's", to: procedure.Holder{Unit: "river", User: "wang"}, want: false},
+		{name: "he does not read another post's", to: procedure.Holder{Unit: "river", Role: procedure.StreetOffice}, want: false},
+		{name: "he does not read one to a post that he has left",
+			to: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, want: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			who := newOffice().signIn(t, "li", post("river", procedure.UnitReader))
@@ -86,21 +86,21 @@ func TestWhenADeputyActs(t *testing.T) {
 		change func(*office)
 		want   bool
 	}{
-		{"he acts on the first and last day of the delegation", func(*office) {}, true},
-		{"he does not before it begins", func(o *office) {
+		{name: "he acts on the first and last day of the delegation", change: func(*office) {}, want: true},
+		{name: "he does not before it begins", change: func(o *office) {
 			o.delegations[0].Begin, o.delegations[0].End = tomorrow, tomorrow
-		}, false},
-		{"he does not after it ends", func(o *office) {
+		}, want: false},
+		{name: "he does not after it ends", change: func(o *office) {
 			o.delegations[0].Begin, o.delegations[0].End = yesterday, yesterday
-		}, false},
-		{"he does not once it is revoked", func(o *office) { o.delegations[0].Revoked = &o.now }, false},
-		{"he acts in a procedure that it names", func(o *office) {
+		}, want: false},
+		{name: "he does not once it is revoked", change: func(o *office) { o.delegations[0].Revoked = &o.now }, want: false},
+		{name: "he acts in a procedure that it names", change: func(o *office) {
 			o.delegations[0].Kinds = []procedure.Kind{"grant"}
-		}, true},
-		{"he does not in another procedure", func(o *office) {
+		}, want: true},
+		{name: "he does not in another procedure", change: func(o *office) {
 			o.delegations[0].Kinds = []procedure.Kind{"purchase"}
-		}, false},
-		{"he does not once the delegator has left the post", func(o *office) { o.posts[0].To = yesterday }, false},
+		}, want: false},
+		{name: "he does not once the delegator has left the post", change: func(o *office) { o.posts[0].To = yesterday }, want: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

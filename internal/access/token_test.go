@@ -34,23 +34,23 @@ func TestWhichTokensAreAccepted(t *testing.T) {
 		change func(o *office, token *string)
 		want   string
 	}{
-		{"a token works until its last second", func(o *office, _ *string) {
+		{name: "a token works until its last second", change: func(o *office, _ *string) {
 			o.token.Expires = o.now.Add(time.Second)
-		}, allowed},
-		{"then it has expired", func(o *office, _ *string) { o.token.Expires = o.now }, "token.expired"},
-		{"a revoked token fails", func(o *office, _ *string) { o.token.Revoked = &o.now }, "token.revoked"},
-		{"a disabled system's token fails", func(o *office, _ *string) {
+		}, want: allowed},
+		{name: "then it has expired", change: func(o *office, _ *string) { o.token.Expires = o.now }, want: "token.expired"},
+		{name: "a revoked token fails", change: func(o *office, _ *string) { o.token.Revoked = &o.now }, want: "token.revoked"},
+		{name: "a disabled system's token fails", change: func(o *office, _ *string) {
 			o.system.Disabled = true
-		}, "service.disabled"},
-		{"a token of another installation is unknown", func(_ *office, token *string) {
+		}, want: "service.disabled"},
+		{name: "a token of another installation is unknown", change: func(_ *office, token *string) {
 			*token, _ = access.NewToken()
-		}, "token.unknown"},
-		{"a token that is cut short is malformed", func(_ *office, token *string) {
+		}, want: "token.unknown"},
+		{name: "a token that is cut short is malformed", change: func(_ *office, token *string) {
 			*token = (*token)[:40]
-		}, "token.malformed"},
-		{"a token with a typing mistake is malformed", func(_ *office, token *string) {
+		}, want: "token.malformed"},
+		{name: "a token with a typing mistake is malformed", change: func(_ *office, token *string) {
 			*token = (*token)[:10] + "x" + (*token)[11:]
-		}, "token.malformed"},
+		}, want: "token.malformed"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -118,16 +118,16 @@ func TestWhichComplaintsASystemReads(t *testing.T) {
 		change func(*office)
 		want   bool
 	}{
-		{"it reads those below its unit", func(*office) {}, true},
-		{"it reads none without the right to read", func(o *office) { o.system.Scopes = nil }, false},
-		{"it reads none about its own community", func(o *office) { o.system.Unit = "willow" }, false},
-		{"it reads none that is hidden from its responsible person", func(o *office) {
+		{name: "it reads those below its unit", change: func(*office) {}, want: true},
+		{name: "it reads none without the right to read", change: func(o *office) { o.system.Scopes = nil }, want: false},
+		{name: "it reads none about its own community", change: func(o *office) { o.system.Unit = "willow" }, want: false},
+		{name: "it reads none that is hidden from its responsible person", change: func(o *office) {
 			o.appoint("wang", gridWorker)
-		}, false},
-		{"it reads none that is hidden from whoever issued its token", func(o *office) {
+		}, want: false},
+		{name: "it reads none that is hidden from whoever issued its token", change: func(o *office) {
 			o.token.Issuer = "zhao"
 			o.appoint("zhao", gridWorker)
-		}, false},
+		}, want: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

@@ -34,7 +34,7 @@ type Step struct {
 
 // refuses reports whether the step's strictness forbids two accounts that share these controls.
 func (s Step) refuses(shared []record.Control) bool {
-	return s.Strictness == RefuseAlways || s.Strictness == RefuseResets && record.AnyReset(shared)
+	return s.Strictness == RefuseAlways || (s.Strictness == RefuseResets && record.AnyReset(shared))
 }
 
 // RequireTwoPeople calls CheckStep, which may refuse a step because one person controls the session's account and that of an earlier

@@ -69,56 +69,56 @@ func TestWhenTwoAccountsCountAsOnePerson(t *testing.T) {
 		history func(*office)
 		want    string
 	}{
-		{"accounts that nobody else has handled are two people", func(*office) {}, allowed},
-		{"accounts that one administrator has created are one person", func(o *office) {
+		{name: "accounts that nobody else has handled are two people", history: func(*office) {}, want: allowed},
+		{name: "accounts that one administrator has created are one person", history: func(o *office) {
 			o.create("admin", "wang", "li")
-		}, access.CodeSamePerson},
-		{"accounts that one administrator has reset are one person", func(o *office) {
+		}, want: access.CodeSamePerson},
+		{name: "accounts that one administrator has reset are one person", history: func(o *office) {
 			o.reset("admin", "wang", "li")
-		}, access.CodeSamePerson},
-		{"accounts of different administrators are two people", func(o *office) {
+		}, want: access.CodeSamePerson},
+		{name: "accounts of different administrators are two people", history: func(o *office) {
 			o.create("admin", "wang")
 			o.create("other admin", "li")
-		}, allowed},
-		{"an account and the one that created it are one person", func(o *office) {
+		}, want: allowed},
+		{name: "an account and the one that created it are one person", history: func(o *office) {
 			o.create("wang", "li")
-		}, access.CodeSamePerson},
-		{"an account that was created with an unverified account belongs to the first creator", func(o *office) {
+		}, want: access.CodeSamePerson},
+		{name: "an account that was created with an unverified account belongs to the first creator", history: func(o *office) {
 			o.create("admin", "wang", "other admin")
 			o.create("other admin", "li")
-		}, access.CodeSamePerson},
-		{"verifying the second account lets the step pass", func(o *office) {
+		}, want: access.CodeSamePerson},
+		{name: "verifying the second account lets the step pass", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("li").Cleared = o.now
-		}, allowed},
-		{"a first account that was verified before it acted passes", func(o *office) {
+		}, want: allowed},
+		{name: "a first account that was verified before it acted passes", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("wang").Cleared = o.now.Add(-2 * time.Hour)
-		}, allowed},
-		{"a first account that is vouched for only from after its act does not pass", func(o *office) {
+		}, want: allowed},
+		{name: "a first account that is vouched for only from after its act does not pass", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("wang").Cleared = o.now
-		}, access.CodeSamePerson},
-		{"a second before 30 days have passed since the new password they are one person", func(o *office) {
+		}, want: access.CodeSamePerson},
+		{name: "a second before 30 days have passed since the new password they are one person", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("li").Claimed = o.now.Add(-30*oneDay + time.Second)
-		}, access.CodeSamePerson},
-		{"30 days after the new password they are two people", func(o *office) {
+		}, want: access.CodeSamePerson},
+		{name: "30 days after the new password they are two people", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("li").Claimed = o.now.Add(-30 * oneDay)
-		}, allowed},
-		{"a reset after the first act does not taint that act", func(o *office) {
+		}, want: allowed},
+		{name: "a reset after the first act does not taint that act", history: func(o *office) {
 			o.reset("admin", "wang", "li")
 			o.controlOf("wang").At = o.now
-		}, allowed},
-		{"one of the district's first three officers needs no verification", func(o *office) {
+		}, want: allowed},
+		{name: "one of the district's first three officers needs no verification", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("li").Anchor = "/city/east/"
-		}, allowed},
-		{"a first officer of another district needs it", func(o *office) {
+		}, want: allowed},
+		{name: "a first officer of another district needs it", history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("li").Anchor = "/city/west/"
-		}, access.CodeSamePerson},
+		}, want: access.CodeSamePerson},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -145,13 +145,13 @@ func TestWhichStepsAcceptTheAccountsOfOneAdministrator(t *testing.T) {
 		want       string
 		isMarked   bool // on the case
 	}{
-		{"new accounts do not enter one count sheet", access.RefuseAlways, created, access.CodeSamePerson, false},
-		{"new accounts sign jointly", access.RefuseResets, created, allowed, false},
-		{"reset accounts do not sign jointly", access.RefuseResets, reset, access.CodeSamePerson, false},
-		{"a new account that was reset does not either",
-			access.RefuseResets, createdAndReset, access.CodeSamePerson, false},
-		{"a new account approves an application", access.RefuseNever, created, allowed, false},
-		{"a reset account approves an application, and the case says so", access.RefuseNever, reset, allowed, true},
+		{name: "new accounts do not enter one count sheet", strictness: access.RefuseAlways, history: created, want: access.CodeSamePerson},
+		{name: "new accounts sign jointly", strictness: access.RefuseResets, history: created, want: allowed},
+		{name: "reset accounts do not sign jointly", strictness: access.RefuseResets, history: reset, want: access.CodeSamePerson},
+		{name: "a new account that was reset does not either",
+			strictness: access.RefuseResets, history: createdAndReset, want: access.CodeSamePerson},
+		{name: "a new account approves an application", strictness: access.RefuseNever, history: created, want: allowed},
+		{name: "a reset account approves an application, and the case says so", strictness: access.RefuseNever, history: reset, want: allowed, isMarked: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -182,12 +182,12 @@ func TestAccountsAreCheckedOnceAllThreeOfficersAreAppointed(t *testing.T) {
 		auditor record.Post
 		want    string
 	}{
-		{"the district has its auditor", post("east", procedure.Auditor), access.CodeSamePerson},
-		{"the city's auditor serves the district", post("city", procedure.Auditor), access.CodeSamePerson},
-		{"dismissing him does not end the check",
-			until(yesterday, post("east", procedure.Auditor)), access.CodeSamePerson},
-		{"another district's auditor does not count", post("west", procedure.Auditor), allowed},
-		{"an inspector is no auditor", post("east", procedure.Supervision), allowed},
+		{name: "the district has its auditor", auditor: post("east", procedure.Auditor), want: access.CodeSamePerson},
+		{name: "the city's auditor serves the district", auditor: post("city", procedure.Auditor), want: access.CodeSamePerson},
+		{name: "dismissing him does not end the check",
+			auditor: until(yesterday, post("east", procedure.Auditor)), want: access.CodeSamePerson},
+		{name: "another district's auditor does not count", auditor: post("west", procedure.Auditor), want: allowed},
+		{name: "an inspector is no auditor", auditor: post("east", procedure.Supervision), want: allowed},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -211,21 +211,21 @@ func TestWhoIsAskedToVerifyWhom(t *testing.T) {
 		officers   []string
 		about      string
 	}{
-		{"the officers who did not create the accounts are asked about both", access.RefuseAlways, func(o *office) {
+		{name: "the officers who did not create the accounts are asked about both", strictness: access.RefuseAlways, history: func(o *office) {
 			o.create("admin", "wang", "li")
-		}, []string{"operator", "auditor"}, "li、wang"},
-		{"an account that has been verified since is not named", access.RefuseAlways, func(o *office) {
+		}, officers: []string{"operator", "auditor"}, about: "li、wang"},
+		{name: "an account that has been verified since is not named", strictness: access.RefuseAlways, history: func(o *office) {
 			o.create("admin", "wang", "li")
 			o.controlOf("wang").Cleared = o.now
-		}, []string{"operator", "auditor"}, "li"},
-		{"a step that accepts new accounts names only the reset one", access.RefuseResets, func(o *office) {
+		}, officers: []string{"operator", "auditor"}, about: "li"},
+		{name: "a step that accepts new accounts names only the reset one", strictness: access.RefuseResets, history: func(o *office) {
 			o.create("admin", "li")
 			o.reset("admin", "wang")
-		}, []string{"operator", "auditor"}, "wang"},
-		{"nobody is asked if no account is left to verify", access.RefuseAlways, func(o *office) {
+		}, officers: []string{"operator", "auditor"}, about: "wang"},
+		{name: "nobody is asked if no account is left to verify", strictness: access.RefuseAlways, history: func(o *office) {
 			o.create("li", "wang")
 			o.controlOf("wang").Cleared = o.now
-		}, nil, ""},
+		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

@@ -36,7 +36,7 @@ func newPoster(allowed channel.Allowed, now func() time.Time, limit time.Duratio
 	if t, ok := client.Transport.(*http.Transport); ok {
 		t.ResponseHeaderTimeout = limit
 	}
-	return poster{allowed, client, now}
+	return poster{allowed: allowed, client: client, now: now}
 }
 
 // Check returns why an address may not be called, or nil.

@@ -157,7 +157,9 @@ func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
 		o.Needs.EarliestDay = m.earliestDay(t, option)
 	}
 	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
-		o.First, o.defaultOpinion, o.covers = lacks.First, lacks.Says, lacks.Covers
+		o.First = lacks.First
+		o.defaultOpinion = lacks.Says
+		o.covers = lacks.Covers
 		o = m.withBlocker(o, lacks)
 		if o.defaultOpinion != "" {
 			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice

@@ -48,7 +48,8 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 		who, periods = append(who, name), append(periods, m.describePeriod(stage))
 	}
 	remarks := ""
-	if stage, _ := m.proc.Stage(t.Stage); m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
+	stage, _ := m.proc.Stage(t.Stage)
+	if m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
 		remarks = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
 	}
 	if option.Last {
@@ -141,7 +142,7 @@ func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) st
 		}
 	}
 	isAwaited := func(o record.Task) bool {
-		endsWithOwn := o.ID == t.ID || o.Parent == t.ID || t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set
+		endsWithOwn := o.ID == t.ID || o.Parent == t.ID || (t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set)
 		return o.Unfinished() && !o.Optional && !endsWithOwn && o.Stage != procedure.ConfirmationStage
 	}
 	if slices.ContainsFunc(m.Tasks, isAwaited) {
@@ -190,7 +191,8 @@ func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
 	if seat.Where == procedure.AtFiler && m.Case.Filer().IsStaff() {
 		return m.Case.InitiatorRole
 	}
-	if by := m.Case.InitiatorRole; seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
+	by := m.Case.InitiatorRole
+	if seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
 		return by
 	}
 	return seat.Role
@@ -261,7 +263,7 @@ func (m Loaded) describeFollowing(when, usually string, steps []procedure.GraphS
 // cannotBeSkipped reports whether every case that comes to a step takes it.
 func (m Loaded) cannotBeSkipped(step procedure.GraphStep) bool {
 	passes := func(e procedure.GraphEdge) bool { return e.From == step.ID && e.Passes }
-	return step.Group != "" || step.When == "" && !slices.ContainsFunc(m.proc.Graph.Edges, passes)
+	return step.Group != "" || (step.When == "" && !slices.ContainsFunc(m.proc.Graph.Edges, passes))
 }
 
 // conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or exclude each other.
@@ -270,7 +272,7 @@ func (m Loaded) conjunction(first, second procedure.GraphStep) string {
 	switch {
 	case first.Group != "" && first.Group == second.Group:
 		return "、"
-	case first.When != "" && (follows || second.When == "") || first.Kind == procedure.StepWait:
+	case (first.When != "" && (follows || second.When == "")) || first.Kind == procedure.StepWait:
 		return "，然后是"
 	}
 	return "，或者"

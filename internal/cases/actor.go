@@ -22,7 +22,7 @@ func (m Loaded) chooseActor(c procedure.Command) procedure.Actor {
 		}
 		return no == nil || no.Kind != procedure.Forbidden
 	}
-	if len(m.who.Posts) < 2 && first.For == "" || permitted(first) {
+	if (len(m.who.Posts) < 2 && first.For == "") || permitted(first) {
 		return first
 	}
 	for _, by := range m.who.Actors() {

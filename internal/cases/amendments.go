@@ -106,7 +106,8 @@ func (m Loaded) amendmentActions() (actions []Action) {
 			no = procedure.NotDecider(stage, seat)
 		}
 		o.Irrelevant = stage.Amends.Executing && no != nil
-		if street := m.amendState.street.Name; no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
+		street := m.amendState.street.Name
+		if no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
 		}
 		actions = append(actions, o.withRefusal(no).withRefusal(m.requirePost(c)).withRefusal(m.amendState.ruledOut[stage.Name]))
@@ -134,7 +135,8 @@ func (m Loaded) amendmentActor(name string) procedure.Actor {
 			if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
 				return a
 			}
-			if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, m.Case.Kind); ok && stage.Fallback != "" {
+			a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, m.Case.Kind)
+			if ok && stage.Fallback != "" {
 				return a
 			}
 		}
@@ -143,7 +145,8 @@ func (m Loaded) amendmentActor(name string) procedure.Actor {
 		return head
 	}
 	if stage.Amends.ByAgent {
-		if a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: procedure.PurchaseAgent}, m.Case.Kind); ok {
+		a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: procedure.PurchaseAgent}, m.Case.Kind)
+		if ok {
 			return a
 		}
 	}
@@ -153,7 +156,8 @@ func (m Loaded) amendmentActor(name string) procedure.Actor {
 // findOpenTask returns the id of a stage's first unfinished task, or "". It skips the tasks that users have added to the stage.
 func (s *Service) findOpenTask(ctx context.Context, scope record.Scope, number, stage string) (string, error) {
 	desk, err := s.Reader.CurrentDesk(ctx, scope, number)
-	if i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Added == "" && t.Unfinished() }); i >= 0 {
+	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Added == "" && t.Unfinished() })
+	if i >= 0 {
 		return desk.Tasks[i].ID, nil
 	}
 	return "", err

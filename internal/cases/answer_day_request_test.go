@@ -30,14 +30,14 @@ func TestTheSuperiorConfirmsAnEarlierDayOnlyIfItMakesTheAnswerTimely(t *testing.
 		deadline func(*workplace)
 		confirms bool
 	}{
-		{"he does not without a deadline", func(*workplace) {}, false},
-		{"he does not if the answer is timely today", func(w *workplace) { w.review().Due = endOf(15) }, false},
-		{"he does if the deadline has passed this moment", func(w *workplace) { w.review().Due = &w.now }, true},
-		{"he does if the meeting was on the last day", func(w *workplace) { w.review().Due = endOf(13) }, true},
-		{"he does not if the meeting was late too", func(w *workplace) { w.review().Due = endOf(12) }, false},
-		{"he does if a missed deadline was extended since", func(w *workplace) {
+		{name: "he does not without a deadline", deadline: func(*workplace) {}, confirms: false},
+		{name: "he does not if the answer is timely today", deadline: func(w *workplace) { w.review().Due = endOf(15) }, confirms: false},
+		{name: "he does if the deadline has passed this moment", deadline: func(w *workplace) { w.review().Due = &w.now }, confirms: true},
+		{name: "he does if the meeting was on the last day", deadline: func(w *workplace) { w.review().Due = endOf(13) }, confirms: true},
+		{name: "he does not if the meeting was late too", deadline: func(w *workplace) { w.review().Due = endOf(12) }, confirms: false},
+		{name: "he does if a missed deadline was extended since", deadline: func(w *workplace) {
 			w.review().Due, w.review().Missed = endOf(20), &record.Missed{Due: *endOf(13)}
-		}, true},
+		}, confirms: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w, answer := newLateTypist()

@@ -67,7 +67,9 @@ func (p casePast) entriesWithRules(current string) (entries []entry) {
 func (a *assessment) recheckEntry(ctx context.Context, e entry, before, after json.RawMessage) ([]procedure.Finding, error) {
 	earlier := slices.DeleteFunc(slices.Clone(a.events[:e.Seq-1]), func(o procedure.Event) bool { return o.Type == procedure.CaseCorrected })
 	previous := procedure.Past{Case: a.Case.Number, Events: earlier, Form: procedure.FormBefore(a.events, e.Seq)}
-	a.current, a.was, a.is = e, variant{form: before, previous: previous}, variant{form: after, previous: previous}
+	a.current = e
+	a.was = variant{form: before, previous: previous}
+	a.is = variant{form: after, previous: previous}
 	then, err := a.findNewBlocks(ctx, e.At)
 	if err != nil || len(then) == 0 {
 		return nil, err

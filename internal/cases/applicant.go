@@ -74,7 +74,8 @@ func (s *Service) canStandInForFiler(ctx context.Context, m Loaded) (bool, error
 	if err != nil {
 		return false, err
 	}
-	if level := filer.Role.Level(); filing.KeptFrom != "" && (level == procedure.Community || level == procedure.Street) {
+	level := filer.Role.Level()
+	if filing.KeptFrom != "" && (level == procedure.Community || level == procedure.Street) {
 		filer.User = m.Case.Initiator // a complaint is hidden from the filer's colleagues
 	}
 	holders, err := s.holdersOn(ctx, filer, s.Clock.Today())

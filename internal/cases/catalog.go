@@ -105,7 +105,7 @@ func nameStarters(p procedure.Procedure) string {
 // the staff of streets and communities.
 func isAmongStaff(p procedure.Procedure, unit record.Unit) bool {
 	isLocal := unit.Level == procedure.Street || unit.Level == procedure.Community
-	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level)) || isLocal && slices.Contains(p.Requesters, procedure.Member)
+	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level)) || (isLocal && slices.Contains(p.Requesters, procedure.Member))
 }
 
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.

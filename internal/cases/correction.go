@@ -53,7 +53,9 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 	a.Command = procedure.Command{Case: number, Action: procedure.ActCorrect, Actor: impact.by}
 	impact.addTo(&a)
 	if len(impact.Confirmers) > 0 { // the form does not change yet
-		a.Command.Amended, a.Input.fields, a.Input.persons = nil, impact.wanted, nil
+		a.Command.Amended = nil
+		a.Input.fields = impact.wanted
+		a.Input.persons = nil
 	}
 	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, m.proc, number, impact.form); err != nil {
 		return a, err
@@ -66,7 +68,9 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 func (i impact) addTo(a *Prepared) {
 	a.Command.Correction, a.Command.Amended = &i.Correction, &i.amended
 	a.Input.assessed, a.Input.opinions = true, i.opinions
-	a.Input.fields, a.Input.noticeTexts, a.Input.persons = i.form, i.noticeTexts, i.persons
+	a.Input.fields = i.form
+	a.Input.noticeTexts = i.noticeTexts
+	a.Input.persons = i.persons
 }
 
 // assessRequest checks that the user may correct these values now, and returns what follows from that.

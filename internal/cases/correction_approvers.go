@@ -86,7 +86,7 @@ func (a *assessment) selectApprovers(of []record.Task) (chosen []record.Task) {
 		switch {
 		case stage.Reviews != nil && (!hasChecker || a.proc.Definition == ""): // a definition's signers may all be of this kind
 			hasChecker = true
-		case stage.Reviews == nil && a.isConsent(t) && (!hasLast || !hasRejecter && stage.CanReject()):
+		case stage.Reviews == nil && a.isConsent(t) && (!hasLast || (!hasRejecter && stage.CanReject())):
 			hasLast, hasRejecter = true, stage.CanReject()
 		default:
 			continue

@@ -67,7 +67,10 @@ type failure struct {
 func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wanted json.RawMessage, by procedure.Actor) (impact, error) {
 	a := assessment{Service: s, casePast: past, slips: slips}
 	rules := past.intake.Corrections
-	a.by, a.wanted, a.Base, a.ByEffects = by, wanted, past.Case.Seq, true
+	a.by = by
+	a.wanted = wanted
+	a.Base = past.Case.Seq
+	a.ByEffects = true
 	a.progress.Corrected = rules.SpreadNames(past.form, wanted)
 	a.patch = procedure.NewPatch(past.form, a.progress.Corrected)
 	a.noticeTexts = map[string]procedure.NoticeRecord{}
@@ -89,7 +92,8 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	}
 	a.impact.form, a.progress.Corrected = a.is.form, a.is.form
 	a.Fields = procedure.NewPatch(past.form, a.is.form).Members()
-	if i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(a.Fields, s.field) }); i >= 0 {
+	i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(a.Fields, s.field) })
+	if i >= 0 {
 		return impact{}, past.errNotEntered(slips[i].field)
 	}
 	facts, err := a.compareFacts(ctx)
@@ -200,7 +204,9 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 			return err
 		}
 		if !slices.ContainsFunc(isToday.check.Findings, IsBlocking) {
-			was, is, found = wasToday, isToday, a.findDaysAfterEntry(e)
+			was = wasToday
+			is = isToday
+			found = a.findDaysAfterEntry(e)
 		}
 	}
 	a.is.form = a.withDerivedChanges(was, is)
@@ -283,7 +289,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 	}
 	if no := procedure.AsError(err); no != nil {
 		found := procedure.Finding{Level: procedure.Block, Code: no.Code, Message: no.Message}
-		return checkedEntry{c.sent, c.sent, procedure.Check{Findings: []procedure.Finding{found}}}, nil
+		return checkedEntry{sent: c.sent, derived: c.sent, check: procedure.Check{Findings: []procedure.Finding{found}}}, nil
 	}
 	if err != nil {
 		return c, err
@@ -353,7 +359,11 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	if err != nil {
 		return nil, err
 	}
-	a.Letters, a.Copies, a.Lanes, a.Entries, a.risk = s.Letters, s.Copies, s.Lanes, s.Withdrawn, s.Risk
+	a.Letters = s.Letters
+	a.Copies = s.Copies
+	a.Lanes = s.Lanes
+	a.Entries = s.Withdrawn
+	a.risk = s.Risk
 	if s.Risk != "" {
 		a.warnings = append(a.warnings, procedure.Finding{Level: procedure.Warn, Code: "correction.lapses", Message: s.Risk})
 	}

@@ -65,7 +65,7 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 	hasPassed := func(d record.Deadline) bool {
 		return d.Stopped == nil && !d.Deadline.Open && !d.Deadline.Due.After(a.now)
 	}
-	mayRedate := len(a.Fields) > 0 && !a.intake.Corrections.AreClerical(a.Fields) ||
+	mayRedate := (len(a.Fields) > 0 && !a.intake.Corrections.AreClerical(a.Fields)) ||
 		slices.ContainsFunc(a.slips, func(s slip) bool { return s.day != nil })
 	if err == nil && a.Rework == nil && (!mayRedate || !slices.ContainsFunc(deadlines, hasPassed)) {
 		return effects, true
@@ -141,7 +141,7 @@ func (a *assessment) whySuperiorConfirms(moved []string, isKnown bool) string {
 // weightySlips returns the slips that others may have reviewed: all but those in clerical fields or in an earlier day alone.
 func (a *assessment) weightySlips() []slip {
 	return slices.DeleteFunc(slices.Clone(a.slips), func(s slip) bool {
-		return slices.Contains(a.intake.Corrections.Clerical, s.field) || s.day != nil && s.day.SameText && len(s.wrongFiles) == 0
+		return slices.Contains(a.intake.Corrections.Clerical, s.field) || (s.day != nil && s.day.SameText && len(s.wrongFiles) == 0)
 	})
 }
 
@@ -214,7 +214,7 @@ func (a *assessment) changesSettledAmount(s slip) bool {
 	isAmount := slices.Contains(a.proc.Amounts, s.field) || slices.Contains(a.proc.MoneyInputs, s.field)
 	isApproved := slices.Contains(a.proc.Amounts, s.field) && a.isConsent(s.entry.task)
 	isPaid := s.entry.task.RecordsPayment() || slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), record.Task.RecordsPayment)
-	return isApproved || isAmount && isPaid
+	return isApproved || (isAmount && isPaid)
 }
 
 // isToldToResident reports whether s is in an opinion that a resident reads.

@@ -78,5 +78,5 @@ func (p casePast) decidesLateness(s slip) bool {
 		return false
 	}
 	_, wasConfirmed := p.proposalOfDay(s.entry.task)
-	return wasConfirmed || s.entry.task.Late && !s.day.Late
+	return wasConfirmed || (s.entry.task.Late && !s.day.Late)
 }

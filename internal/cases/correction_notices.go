@@ -30,10 +30,11 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 			return e, err
 		}
 	}
-	if n.What == "" && n.Version == "" || n.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(n) {
+	if (n.What == "" && n.Version == "") || n.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(n) {
 		return e, nil
 	}
-	if superseded := a.intake.Corrections.Superseded; superseded != nil && slices.Contains(superseded(a.progress), n.Notice) {
+	superseded := a.intake.Corrections.Superseded
+	if superseded != nil && slices.Contains(superseded(a.progress), n.Notice) {
 		return e, nil
 	}
 	was, err := a.writeNotice(ctx, a.was, n, later)
@@ -41,7 +42,7 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 		return e, err
 	}
 	is, err := a.writeNotice(ctx, a.is, n, later)
-	if err != nil || was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts) {
+	if err != nil || (was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts)) {
 		return e, err
 	}
 	differences := procedure.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)

@@ -42,9 +42,16 @@ func (s *Service) assessRecount(ctx context.Context, past casePast, ballot int, 
 		return impact{}, err
 	}
 	a := assessment{Service: s, casePast: past}
-	a.by, a.wanted, a.impact.form, a.amended = by, past.form, past.form, procedure.Amended{Title: past.Case.Title}
-	a.Ballot, a.Titles, a.Fields = ballot, []string{fmt.Sprintf("第 %d 次投票的计票单", ballot)}, []string{}
-	a.Base, a.Since, a.Rework = past.Case.Seq, past.Case.Seq, &procedure.Rework{}
+	a.by = by
+	a.wanted = past.form
+	a.impact.form = past.form
+	a.amended = procedure.Amended{Title: past.Case.Title}
+	a.Ballot = ballot
+	a.Titles = []string{fmt.Sprintf("第 %d 次投票的计票单", ballot)}
+	a.Fields = []string{}
+	a.Base = past.Case.Seq
+	a.Since = past.Case.Seq
+	a.Rework = &procedure.Rework{}
 	a.steps = []string{"两人重新录入计票单，监票人确认以后重新公布结果"}
 	confirmer.Holder, err = a.findAvailable(ctx, confirmer.Holder)
 	a.Confirmers = []procedure.Confirmer{confirmer}

@@ -100,46 +100,46 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 		change func(*workplace)
 		want   []procedure.Holder
 	}{
-		{"nobody confirms while nobody has relied on it", func(*workplace) {}, nil},
-		{"the post that has approved it confirms", reviewed, []procedure.Holder{office}},
-		{"of two approvers the last one confirms", decided, []procedure.Holder{head}},
-		{"so does a post that had to check it", func(w *workplace) {
+		{name: "nobody confirms while nobody has relied on it", change: func(*workplace) {}, want: nil},
+		{name: "the post that has approved it confirms", change: reviewed, want: []procedure.Holder{office}},
+		{name: "of two approvers the last one confirms", change: decided, want: []procedure.Holder{head}},
+		{name: "so does a post that had to check it", change: func(w *workplace) {
 			w.stage("review").Reviews = []string{"amount"}
 			decided(w)
-		}, []procedure.Holder{office, head}},
-		{"the head confirms for those who signed jointly with him", func(w *workplace) {
+		}, want: []procedure.Holder{office, head}},
+		{name: "the head confirms for those who signed jointly with him", change: func(w *workplace) {
 			ofHead := w.cosign()
 			reviewed(w)
 			w.agreed(ofHead, "zhao")
-		}, []procedure.Holder{head}},
-		{"in a closed case the superior confirms in place of all signers", func(w *workplace) {
+		}, want: []procedure.Holder{head}},
+		{name: "in a closed case the superior confirms in place of all signers", change: func(w *workplace) {
 			decided(w)
 			w.kase.State = procedure.Completed
-		}, []procedure.Holder{superior}},
-		{"the superior confirms if a post has relied on it without approving it", func(w *workplace) {
+		}, want: []procedure.Holder{superior}},
+		{name: "the superior confirms if a post has relied on it without approving it", change: func(w *workplace) {
 			w.stage("review").Reviews = []string{"phone"}
 			reviewed(w)
-		}, []procedure.Holder{superior}},
-		{"a post that the procedure names confirms", func(w *workplace) {
+		}, want: []procedure.Holder{superior}},
+		{name: "a post that the procedure names confirms", change: func(w *workplace) {
 			w.follows(procedure.Consequence{Confirmer: procedure.Seat{Role: head.Role}})
-		}, []procedure.Holder{head}},
-		{"a post whose open task it removes confirms", func(w *workplace) {
+		}, want: []procedure.Holder{head}},
+		{name: "a post whose open task it removes confirms", change: func(w *workplace) {
 			w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
 			w.effects.Removed = []string{w.review().ID}
-		}, []procedure.Holder{office}},
-		{"the superior also confirms if it moves a deadline that has passed", func(w *workplace) {
+		}, want: []procedure.Holder{office}},
+		{name: "the superior also confirms if it moves a deadline that has passed", change: func(w *workplace) {
 			reviewed(w)
 			dueIn(w, 0)
-		}, []procedure.Holder{office, superior}},
-		{"he does not a second before that deadline", func(w *workplace) { dueIn(w, time.Second) }, nil},
-		{"he does not if its clock has stopped", func(w *workplace) {
+		}, want: []procedure.Holder{office, superior}},
+		{name: "he does not a second before that deadline", change: func(w *workplace) { dueIn(w, time.Second) }, want: nil},
+		{name: "he does not if its clock has stopped", change: func(w *workplace) {
 			dueIn(w, 0)
 			w.deadlines[0].Stopped = &w.now
-		}, nil},
-		{"he does if its effects cannot be found", func(w *workplace) {
+		}, want: nil},
+		{name: "he does if its effects cannot be found", change: func(w *workplace) {
 			w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
 			w.simulationError = errors.New("the history cannot be replayed")
-		}, []procedure.Holder{superior}},
+		}, want: []procedure.Holder{superior}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newCorrector()
@@ -221,30 +221,30 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 		change  func(*workplace)
 		want    string
 	}{
-		{"only the post that entered a value corrects it", "li", rightAmount(), unchanged, "correction.not_yours"},
-		{"his head does not either", "qian", rightAmount(), unchanged, "correction.not_yours"},
-		{"his successor does", "wang", rightAmount(), func(w *workplace) {
+		{name: "only the post that entered a value corrects it", user: "li", request: rightAmount(), change: unchanged, want: "correction.not_yours"},
+		{name: "his head does not either", user: "qian", request: rightAmount(), change: unchanged, want: "correction.not_yours"},
+		{name: "his successor does", user: "wang", request: rightAmount(), change: func(w *workplace) {
 			w.appoint("wang", "bureau", procedure.DepartmentClerk)
-		}, accepted},
-		{"the same value is no correction",
-			"sun", correctionOf(`{"amount":200000}`), unchanged, "correction.unchanged"},
-		{"a value that the filing would refuse is refused",
-			"sun", correctionOf(`{"amount":1000001}`), unchanged, "case.blocked"},
-		{"a correction needs a reason",
-			"sun", CorrectionRequest{Values: rightAmount().Values}, unchanged, "opinion.required"},
-		{"it passes before its point of no return", "sun", rightAmount(), finalOnce(false), accepted},
-		{"it is refused afterwards", "sun", rightAmount(), finalOnce(true), "correction.final"},
-		{"another field is still corrected then",
-			"sun", correctionOf(`{"phone":"5550199"}`), finalOnce(true), accepted},
-		{"it needs the paper that the procedure asks for", "sun", rightAmount(), needsPaper, "attachment.required"},
-		{"it passes with that paper", "sun", withPaper, needsPaper, accepted},
-		{"a case has one pending correction at most", "sun", rightAmount(), func(w *workplace) {
+		}, want: accepted},
+		{name: "the same value is no correction",
+			user: "sun", request: correctionOf(`{"amount":200000}`), change: unchanged, want: "correction.unchanged"},
+		{name: "a value that the filing would refuse is refused",
+			user: "sun", request: correctionOf(`{"amount":1000001}`), change: unchanged, want: "case.blocked"},
+		{name: "a correction needs a reason",
+			user: "sun", request: CorrectionRequest{Values: rightAmount().Values}, change: unchanged, want: "opinion.required"},
+		{name: "it passes before its point of no return", user: "sun", request: rightAmount(), change: finalOnce(false), want: accepted},
+		{name: "it is refused afterwards", user: "sun", request: rightAmount(), change: finalOnce(true), want: "correction.final"},
+		{name: "another field is still corrected then",
+			user: "sun", request: correctionOf(`{"phone":"5550199"}`), change: finalOnce(true), want: accepted},
+		{name: "it needs the paper that the procedure asks for", user: "sun", request: rightAmount(), change: needsPaper, want: "attachment.required"},
+		{name: "it passes with that paper", user: "sun", request: withPaper, change: needsPaper, want: accepted},
+		{name: "a case has one pending correction at most", user: "sun", request: rightAmount(), change: func(w *workplace) {
 			reviewed(w)
 			anotherWaits(w)
-		}, "correction.pending"},
-		{"one that needs no confirmation passes meanwhile", "sun", rightAmount(), anotherWaits, accepted},
-		{"only an election has ballots to count again",
-			"sun", CorrectionRequest{Ballot: 1}, unchanged, "correction.ballot"},
+		}, want: "correction.pending"},
+		{name: "one that needs no confirmation passes meanwhile", user: "sun", request: rightAmount(), change: anotherWaits, want: accepted},
+		{name: "only an election has ballots to count again",
+			user: "sun", request: CorrectionRequest{Ballot: 1}, change: unchanged, want: "correction.ballot"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newCorrector()

@@ -88,7 +88,7 @@ func (a *assessment) findAvailable(ctx context.Context, post procedure.Holder) (
 		return post, nil
 	}
 	vacant, recused, err := a.seatingOfConfirmers().Check(ctx, post, post.Unit)
-	if err != nil || !vacant && recused == "" {
+	if err != nil || (!vacant && recused == "") {
 		return post, err
 	}
 	return a.findAbove(ctx, post, "")
@@ -101,7 +101,8 @@ func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage
 	at, _ := a.proc.Stage(stage)
 	seating.Above = at.EscalateTo
 	level := post.Role.Level()
-	if hasOwnHead := level == procedure.Street || level == procedure.Department; hasOwnHead && post.Role != procedure.HeadAt(level) {
+	hasOwnHead := level == procedure.Street || level == procedure.Department
+	if hasOwnHead && post.Role != procedure.HeadAt(level) {
 		seating.Above = procedure.Seat{Role: procedure.HeadAt(level), Where: procedure.AtTarget}
 	}
 	above, err := seating.FindSubstitute(ctx, post, nil)

@@ -28,23 +28,23 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 		change func(*workplace)
 		want   []procedure.Holder
 	}{
-		{"two posts of two people both confirm", func(*workplace) {}, []procedure.Holder{office, head}},
-		{"somebody who holds both alone confirms once", func(w *workplace) {
+		{name: "two posts of two people both confirm", change: func(*workplace) {}, want: []procedure.Holder{office, head}},
+		{name: "somebody who holds both alone confirms once", change: func(w *workplace) {
 			w.dismiss("zhao")
 			w.appoint("li", head.Unit, head.Role)
-		}, []procedure.Holder{office}},
-		{"a head who is also in the office confirms for both", func(w *workplace) {
+		}, want: []procedure.Holder{office}},
+		{name: "a head who is also in the office confirms for both", change: func(w *workplace) {
 			w.appoint("zhao", office.Unit, office.Role)
-		}, []procedure.Holder{head}},
-		{"posts that share only one of their people both confirm", func(w *workplace) {
+		}, want: []procedure.Holder{head}},
+		{name: "posts that share only one of their people both confirm", change: func(w *workplace) {
 			w.appoint("wang", office.Unit, office.Role)
 			w.appoint("wang", head.Unit, head.Role)
-		}, []procedure.Holder{office, head}},
-		{"the head confirms for a vacant office too", func(w *workplace) { w.dismiss("li") }, []procedure.Holder{head}},
-		{"he does so if the corrector alone holds the office", func(w *workplace) {
+		}, want: []procedure.Holder{office, head}},
+		{name: "the head confirms for a vacant office too", change: func(w *workplace) { w.dismiss("li") }, want: []procedure.Holder{head}},
+		{name: "he does so if the corrector alone holds the office", change: func(w *workplace) {
 			w.dismiss("li")
 			w.appoint("sun", office.Unit, office.Role)
-		}, []procedure.Holder{head}},
+		}, want: []procedure.Holder{head}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -72,18 +72,18 @@ func TestTheSuperiorOfACorrectorIsTheNearestWhoCanConfirm(t *testing.T) {
 		change    func(*workplace)
 		want      procedure.Holder
 	}{
-		{"the street's head confirms for its office", "li", func(*workplace) {}, streetHead()},
-		{"a department's head confirms for its clerk", "sun", func(w *workplace) {
+		{name: "the street's head confirms for its office", corrector: "li", change: func(*workplace) {}, want: streetHead()},
+		{name: "a department's head confirms for its clerk", corrector: "sun", change: func(w *workplace) {
 			w.appoint("qian", "bureau", procedure.DepartmentHead)
-		}, procedure.Holder{Unit: "bureau", Role: procedure.DepartmentHead}},
-		{"the district confirms for the head", "zhao", func(*workplace) {}, government},
-		{"a corrector who is also the only head does not confirm", "li", func(w *workplace) {
+		}, want: procedure.Holder{Unit: "bureau", Role: procedure.DepartmentHead}},
+		{name: "the district confirms for the head", corrector: "zhao", change: func(*workplace) {}, want: government},
+		{name: "a corrector who is also the only head does not confirm", corrector: "li", change: func(w *workplace) {
 			w.dismiss("zhao")
 			w.appoint("li", "street", procedure.StreetHead)
-		}, government},
-		{"without anybody above, the task waits for an appointment", "zhao", func(w *workplace) {
+		}, want: government},
+		{name: "without anybody above, the task waits for an appointment", corrector: "zhao", change: func(w *workplace) {
 			w.dismiss("feng")
-		}, procedure.NoPost("district", procedure.GovernmentOffice)},
+		}, want: procedure.NoPost("district", procedure.GovernmentOffice)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -106,16 +106,16 @@ func TestWhoConfirmsThatACorrectionRemovesHisTask(t *testing.T) {
 		change    func(*workplace)
 		confirms  bool
 	}{
-		{"another post confirms", "sun", func(*workplace) {}, true},
-		{"the corrector's own post does not", "li", func(*workplace) {}, false},
-		{"an added signer does not", "sun", func(w *workplace) { w.review().Added = "before" }, false},
-		{"a post for which nobody waits does not", "sun", func(w *workplace) {
+		{name: "another post confirms", corrector: "sun", change: func(*workplace) {}, confirms: true},
+		{name: "the corrector's own post does not", corrector: "li", change: func(*workplace) {}, confirms: false},
+		{name: "an added signer does not", corrector: "sun", change: func(w *workplace) { w.review().Added = "before" }, confirms: false},
+		{name: "a post for which nobody waits does not", corrector: "sun", change: func(w *workplace) {
 			w.stage("review").Optional = true
-		}, false},
-		{"another system does not", "sun", func(w *workplace) { w.review().Holder.Role = procedure.Service }, false},
-		{"a post that no unit has does not", "sun", func(w *workplace) {
+		}, confirms: false},
+		{name: "another system does not", corrector: "sun", change: func(w *workplace) { w.review().Holder.Role = procedure.Service }, confirms: false},
+		{name: "a post that no unit has does not", corrector: "sun", change: func(w *workplace) {
 			w.review().Holder = procedure.NoPost("district", procedure.StreetOffice)
-		}, false},
+		}, confirms: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

@@ -146,7 +146,7 @@ func (p casePast) correctableFields() []CorrectableField {
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		entries := p.entriesOf(name)
 		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool { return slices.Contains(t.Fields, name) })
-		if len(entries) == 0 || isColumn || slices.Contains(p.hidden, name) && len(p.ownSets(name)) == 0 {
+		if len(entries) == 0 || isColumn || (slices.Contains(p.hidden, name) && len(p.ownSets(name)) == 0) {
 			continue
 		}
 		own := slices.IndexFunc(entries, func(e entry) bool {

@@ -79,7 +79,8 @@ func (s *Service) prepareDeadlinesForDisplay(ctx context.Context, number string,
 		if err != nil {
 			return nil, err
 		}
-		if deadlines[i].Deadline, err = cal.Deadline(d.Deadline.Anchor, d.Deadline.Rule, d.Deadline.Pauses); err != nil {
+		deadlines[i].Deadline, err = cal.Deadline(d.Deadline.Anchor, d.Deadline.Rule, d.Deadline.Pauses)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -157,7 +158,7 @@ func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provi
 	case due == nil:
 		due = new(last.End())
 	}
-	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || unit == calendar.Workday && !cal.Loaded(last.Year),
+	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || (unit == calendar.Workday && !cal.Loaded(last.Year)),
 		Rule: calendar.Rule{Period: calendar.Period{Unit: unit}}}
 	return new(timeLeftAt(d, cal, s.Clock.Now()))
 }

@@ -76,7 +76,9 @@ var ErrKeyReused = procedure.Conflictf("idempotency.conflict", "这个 Idempoten
 // Store stores a command as pending under the call's key. If the same call has stored one before, it returns that one.
 func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Command) (*record.Command, error) {
 	c.ID, c.Request = call.Key, call.Digest
-	c.State, c.At, c.Stored = record.CommandPending, s.Clock.Now(), s.Clock.Engine()
+	c.State = record.CommandPending
+	c.At = s.Clock.Now()
+	c.Stored = s.Clock.Engine()
 	stored, _, err := s.Commands.SubmitCommand(ctx, c)
 	if err != nil {
 		return nil, err
@@ -120,7 +122,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
 	mayReachAuthor := t != nil && c.Action == procedure.ActAnswer && t.Sign != procedure.Collect && len(s.ProcedureOfTask(*t).TypedMoney()) > 0
-	if c.Amended != nil || mayReachAuthor || t != nil && t.Stage == procedure.ConfirmationStage || len(kase.Correctors) > 0 {
+	if c.Amended != nil || mayReachAuthor || (t != nil && t.Stage == procedure.ConfirmationStage) || len(kase.Correctors) > 0 {
 		s.reseatAfterFormChange(ctx, c.Case)
 		kase, err = s.Access.VisibleCase(ctx, c.Case)
 	}

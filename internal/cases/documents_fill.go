@@ -103,7 +103,7 @@ func (p *printer) buildHead(ctx context.Context, t *document.Template, c record.
 func worksForIssuerOrFiler(who *access.Principal, issuer, filer string, at time.Time) bool {
 	return who != nil && slices.ContainsFunc(who.Usable(), func(post record.Post) bool {
 		unit := who.Units()[post.Unit]
-		isParty := post.Unit == filer || unit.Code != "" && strings.Contains(issuer, unit.NameAt(at))
+		isParty := post.Unit == filer || (unit.Code != "" && strings.Contains(issuer, unit.NameAt(at)))
 		return isParty && !post.Role.IsReadOnly() && !slices.Contains(procedure.SeparatedRoles(), post.Role)
 	})
 }

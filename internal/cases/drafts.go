@@ -22,7 +22,9 @@ const formSavedMessage = "已填内容已保存为草稿，再次打开这件待
 // saveAnswerDraft stores the user's input as a draft, replacing an earlier draft for the same task.
 func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.Task, w input) error {
 	written := w.draftCommand()
-	written.Case, written.Actor, written.At = number, access.From(ctx).Actor(), s.Clock.Now()
+	written.Case = number
+	written.Actor = access.From(ctx).Actor()
+	written.At = s.Clock.Now()
 	if t != nil {
 		written.Task = t.ID
 	}

@@ -232,7 +232,7 @@ func (s *Service) childTitles(ctx context.Context, m Loaded, events []procedure.
 // childNumber returns the number of the child that an event opens or ends; empty for other events.
 func childNumber(e procedure.Event) string {
 	var child procedure.Child
-	if e.Type != procedure.ChildOpened && e.Type != procedure.ChildEnded || json.Unmarshal(e.Data, &child) != nil {
+	if (e.Type != procedure.ChildOpened && e.Type != procedure.ChildEnded) || json.Unmarshal(e.Data, &child) != nil {
 		return ""
 	}
 	return child.Case

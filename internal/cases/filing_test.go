@@ -11,7 +11,8 @@ import (
 
 func TestAFieldIsToldOneRange(t *testing.T) {
 	t.Parallel()
-	shared, other := procedure.Finding{Code: "form.money_range", Field: "sum"}, procedure.Finding{Code: "form.range", Field: "people"}
+	shared := procedure.Finding{Code: "form.money_range", Field: "sum"}
+	other := procedure.Finding{Code: "form.range", Field: "people"}
 	check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other}}, nil, []procedure.Finding{shared})
 	require.NoError(t, err)
 	require.Equal(t, []procedure.Finding{shared, other}, check.Findings)

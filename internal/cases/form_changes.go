@@ -88,7 +88,7 @@ func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]jso
 			isFilledIn := was[field] == nil && slices.Contains(stage.Asks, field)
 			return isFilledIn && !v.Correction && !stage.Optional
 		}
-		return was[field] == nil || slices.Contains(stage.Asks, field) && !replacesOwn
+		return was[field] == nil || (slices.Contains(stage.Asks, field) && !replacesOwn)
 	})
 }
 

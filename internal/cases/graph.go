@@ -82,7 +82,7 @@ func (m Loaded) addTasksToMark(step procedure.GraphStep) {
 			mark.Day = min(cmp.Or(mark.Day, t.Day), t.Day)
 			mark.Late = mark.Late || !t.Due.After(m.now)
 		}
-		mark.Late = mark.Late || isAwaited && t.Missed != nil
+		mark.Late = mark.Late || (isAwaited && t.Missed != nil)
 		hasAnswered := mark.State == procedure.MarkDone && t.State == record.TaskDone && t.Added == "" &&
 			calendar.DateOf(t.OpenedAt).String() >= mark.From
 		if name := nameOnGraph(t.Holder); (isAwaited || hasAnswered) && !slices.Contains(holders, name) {

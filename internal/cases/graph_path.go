@@ -30,7 +30,7 @@ func (s *Service) tracePath(ctx context.Context, m Loaded, events []procedure.Ev
 			means := d.Stage(name).Answer(answer).Means
 			return means == flow.MeansReturn || means == flow.MeansRefusal || option.IsRefusal()
 		}
-		return answer == procedure.Return || isOffered && option.IsRefusal()
+		return answer == procedure.Return || (isOffered && option.IsRefusal())
 	}
 	for _, e := range events {
 		if made, _ := e.AsCorrected(); made.GoesBack {

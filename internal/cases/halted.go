@@ -27,7 +27,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 // stuckTitles returns the titles of the causes that block an open case: its incidents, and its own vacancy or suspension.
 func stuckTitles(c record.Case, incidents []record.Focus) (titles []string) {
 	for _, cause := range record.StuckCauses() {
-		own := cause == record.FocusUnmanned && c.Unmanned || cause == record.FocusSuspended && c.Suspended != nil
+		own := (cause == record.FocusUnmanned && c.Unmanned) || (cause == record.FocusSuspended && c.Suspended != nil)
 		if c.State.Open() && (own || slices.Contains(incidents, cause)) {
 			titles = append(titles, cause.Title())
 		}

@@ -17,14 +17,14 @@ func TestWhichOperatorsArePartiesToACase(t *testing.T) {
 		change  func(*workplace)
 		isParty bool
 	}{
-		{"an outsider may end it", func(*workplace) {}, false},
-		{"its applicant may not", func(w *workplace) { w.kase.Initiator = "feng" }, true},
-		{"somebody whom its form names may not", func(w *workplace) {
+		{name: "an outsider may end it", change: func(*workplace) {}, isParty: false},
+		{name: "its applicant may not", change: func(w *workplace) { w.kase.Initiator = "feng" }, isParty: true},
+		{name: "somebody whom its form names may not", change: func(w *workplace) {
 			w.nameParty(procedure.Party{User: "feng"})
-		}, true},
-		{"a colleague of the applicant may", func(w *workplace) {
+		}, isParty: true},
+		{name: "a colleague of the applicant may", change: func(w *workplace) {
 			w.appoint("feng", "bureau", procedure.DepartmentClerk)
-		}, false},
+		}, isParty: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

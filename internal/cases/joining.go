@@ -58,7 +58,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 	for _, k := range open {
 		switch err := s.checkLeadCase(ctx, m, own, k.Number); {
 		case err == nil:
-			found = append(found, DuplicateCase{k.Number, k.Title, k.StartedAt, len(k.Joined), scores[k.Number] >= minLikelySimilarity})
+			found = append(found, DuplicateCase{Number: k.Number, Title: k.Title, StartedAt: k.StartedAt, Joined: len(k.Joined), Likely: scores[k.Number] >= minLikelySimilarity})
 		case procedure.AsError(err) == nil:
 			return nil, err
 		}
@@ -78,7 +78,9 @@ func similarity(a, b string) int {
 		}
 		return set
 	}
-	ours, theirs, shared := pairs(a), pairs(b), 0
+	ours := pairs(a)
+	theirs := pairs(b)
+	shared := 0
 	for pair := range ours {
 		if theirs[pair] {
 			shared++

@@ -34,7 +34,8 @@ func (s *Service) loadSetValues(ctx context.Context, m Loaded, t record.Task) (m
 // or period from their table row to the top level. The form is unchanged unless the stage's lane has own values or there are tables.
 func (m Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
-	if stage, _ := m.proc.Stage(t.Stage); !stage.Lane.Own && len(m.proc.Tables) == 0 || json.Unmarshal(kept, &form) != nil || form == nil {
+	stage, _ := m.proc.Stage(t.Stage)
+	if (!stage.Lane.Own && len(m.proc.Tables) == 0) || json.Unmarshal(kept, &form) != nil || form == nil {
 		return kept, nil
 	}
 	maps.Copy(form, m.proc.OwnValues(t.Stage, t.Set, kept))

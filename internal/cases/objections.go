@@ -93,7 +93,7 @@ func (m Loaded) hasOwnInterest() bool {
 	_, filed := m.applicantActor()
 	represents := func(d access.Delegated) bool { return d.From == m.Case.Initiator }
 	filed = filed || m.who.User.ID == m.Case.Initiator || slices.ContainsFunc(m.who.Represents, represents) // in any present post
-	return m.isPartyToCase() || filed && !m.proc.Public
+	return m.isPartyToCase() || (filed && !m.proc.Public)
 }
 
 // CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get its text
@@ -117,7 +117,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	_, out.MayReply = m.replyTask()
 	tasks, examines := m.investigationTasks(), m.who.Has(examinerRoles...) && !m.hasOwnInterest()
 	texts := examines || len(tasks) > 0
-	names := examines || slices.ContainsFunc(tasks, isDecidingTask) && !m.hasOwnInterest()
+	names := examines || (slices.ContainsFunc(tasks, isDecidingTask) && !m.hasOwnInterest())
 	all, err := s.Objections(ctx, number)
 	if err != nil {
 		return out, err
@@ -217,7 +217,7 @@ func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, 
 
 // StoreObjection stores the objection or reply command c with its words w, under call's idempotency key. It does not send c.
 func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords) (*record.Command, error) {
-	w = ObjectionWords{strings.TrimSpace(w.Text), strings.TrimSpace(w.Who), strings.TrimSpace(w.Phone)}
+	w = ObjectionWords{Text: strings.TrimSpace(w.Text), Who: strings.TrimSpace(w.Who), Phone: strings.TrimSpace(w.Phone)}
 	fields, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: w})
 	if err != nil {
 		return nil, err

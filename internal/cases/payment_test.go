@@ -35,14 +35,14 @@ func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
 		doubts []string
 		told   []procedure.Holder
 	}{
-		{"a payment that the head has approved raises no doubt", func(w *workplace) { w.approvedBy("zhao") }, nil, nil},
-		{"the superior is told of one that nobody has approved", func(*workplace) {},
-			[]string{money.CodeUnapproved}, []procedure.Holder{streetHead()}},
-		{"a payer who has approved it himself is not the one who is told", func(w *workplace) {
+		{name: "a payment that the head has approved raises no doubt", change: func(w *workplace) { w.approvedBy("zhao") }, doubts: nil, told: nil},
+		{name: "the superior is told of one that nobody has approved", change: func(*workplace) {},
+			doubts: []string{money.CodeUnapproved}, told: []procedure.Holder{streetHead()}},
+		{name: "a payer who has approved it himself is not the one who is told", change: func(w *workplace) {
 			w.dismiss("zhao")
 			w.appoint("li", "street", procedure.StreetHead)
 			w.approvedBy("li")
-		}, []string{money.CodeOwnApproval}, []procedure.Holder{{Unit: "district", Role: procedure.GovernmentOffice}}},
+		}, doubts: []string{money.CodeOwnApproval}, told: []procedure.Holder{{Unit: "district", Role: procedure.GovernmentOffice}}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newPayer()

@@ -174,7 +174,10 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	case reason == "":
 		return procedure.Invalidf("opinion.required", "请写明要改什么。")
 	}
-	p.State, p.Signer, p.Reason, p.At = record.PreparationReturned, who.User.Title(), reason, s.Clock.Now()
+	p.State = record.PreparationReturned
+	p.Signer = who.User.Title()
+	p.Reason = reason
+	p.At = s.Clock.Now()
 	_, err = s.Drafts.SavePreparation(ctx, p)
 	return err
 }
@@ -196,7 +199,10 @@ func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*Pre
 		}
 	}
 	who := access.From(ctx)
-	p.State, p.By, p.ByName, p.At = record.PreparationWaiting, who.User.ID, who.Actor().Name, s.Clock.Now()
+	p.State = record.PreparationWaiting
+	p.By = who.User.ID
+	p.ByName = who.Actor().Name
+	p.At = s.Clock.Now()
 	if p, err = s.Drafts.SavePreparation(ctx, p); err != nil {
 		return nil, err
 	}
@@ -213,7 +219,9 @@ func setPreparer(a *procedure.Actor, p record.Preparation) {
 // markSubmitted marks a preparation as submitted and erases its content, which the case has now. A failure is only logged: the submission
 // stands, and a second one is still refused.
 func (s *Service) markSubmitted(ctx context.Context, p record.Preparation, number string) {
-	p.State, p.Case, p.Content = record.PreparationSubmitted, number, record.PreparedContent{}
+	p.State = record.PreparationSubmitted
+	p.Case = number
+	p.Content = record.PreparedContent{}
 	p.Signer, p.At = access.From(ctx).User.Title(), s.Clock.Now()
 	if _, err := s.Drafts.SavePreparation(context.WithoutCancel(ctx), p); err != nil {
 		s.Logger.WarnContext(ctx, "preparation could not be marked as submitted", "case", number, "error", err)

@@ -62,7 +62,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	prepared, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
 		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
-			return p.Task == t.ID && (p.State == record.PreparationWaiting || p.State == record.PreparationReturned && p.By == who.User.ID)
+			return p.Task == t.ID && (p.State == record.PreparationWaiting || (p.State == record.PreparationReturned && p.By == who.User.ID))
 		})
 	}), err
 }
@@ -105,7 +105,8 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 		}
 		v.UI = filled.UI
 	}
-	if p, err := s.findReadablePreparation(ctx, preparationID(task)); err == nil && p.State != record.PreparationSubmitted {
+	p, err := s.findReadablePreparation(ctx, preparationID(task))
+	if err == nil && p.State != record.PreparationSubmitted {
 		v.Preparation, err = s.preparationView(ctx, p)
 		return d, err
 	} else if err != nil && procedure.AsError(err) == nil {
@@ -182,7 +183,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 // prepared form the stored values of the fields that the assistant could not read and the user can.
 func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
 	p, err := s.findReadablePreparation(ctx, preparationID(t.ID))
-	if procedure.AsError(err) != nil || err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "") {
+	if procedure.AsError(err) != nil || (err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "")) {
 		return nil, nil
 	}
 	if err != nil {

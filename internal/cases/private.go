@@ -30,7 +30,8 @@ func IsExaminer(ctx context.Context) bool {
 // entered ones. Others read the private fields of the stages that they hold. A computed field is hidden only once it has a value.
 func (m Loaded) hiddenFields() ([]string, error) {
 	_, applicant := m.applicantActor()
-	if applicant = applicant && !m.isPartyToCase(); applicant && len(m.proc.Computed) == 0 || m.who.Has(examinerRoles...) {
+	applicant = applicant && !m.isPartyToCase()
+	if (applicant && len(m.proc.Computed) == 0) || m.who.Has(examinerRoles...) {
 		return nil, nil
 	}
 	var stages, entered []string
@@ -113,7 +114,8 @@ func (m Loaded) holdsAssignedPost(t record.Task) bool {
 // for a transfer, and shared for asking a helper or an added signer. A hint is "" if there is no such field.
 func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	all, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
-	if all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) }); len(all) == 0 {
+	all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) })
+	if len(all) == 0 {
 		return "", ""
 	}
 	if t.Stage == procedure.ConfirmationStage {

@@ -73,13 +73,13 @@ func TestFilesAreHiddenWithTheFieldsThatTheyProve(t *testing.T) {
 		payload any
 		hidden  bool
 	}{
-		{procedure.TaskAnswered, procedure.Answered{Stage: "review"}, true},
-		{procedure.TaskAnswered, procedure.Answered{Stage: "decide"}, false},
-		{procedure.TaskOpened, procedure.Answered{Stage: "review"}, false},
-		{procedure.CorrectionProposed, procedure.CorrectedFields{Fields: []string{"phone"}}, true},
-		{procedure.CaseCorrected, procedure.CorrectedFields{Fields: []string{"amount"}}, false},
-		{procedure.CaseCorrected, procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "review"}}}, true},
-		{procedure.CaseCorrected, procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "decide"}}}, false},
+		{kind: procedure.TaskAnswered, payload: procedure.Answered{Stage: "review"}, hidden: true},
+		{kind: procedure.TaskAnswered, payload: procedure.Answered{Stage: "decide"}, hidden: false},
+		{kind: procedure.TaskOpened, payload: procedure.Answered{Stage: "review"}, hidden: false},
+		{kind: procedure.CorrectionProposed, payload: procedure.CorrectedFields{Fields: []string{"phone"}}, hidden: true},
+		{kind: procedure.CaseCorrected, payload: procedure.CorrectedFields{Fields: []string{"amount"}}, hidden: false},
+		{kind: procedure.CaseCorrected, payload: procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "review"}}}, hidden: true},
+		{kind: procedure.CaseCorrected, payload: procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "decide"}}}, hidden: false},
 	} {
 		e := eventWithData(t, c.kind, c.payload)
 		e.Files = []string{"scan"}

@@ -22,20 +22,20 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 		change               func(*workplace)
 		readsText, readsName bool
 	}{
-		{"its investigator reads both", "li", unchanged, true, true},
-		{"an auditor reads both", "zhou", unchanged, true, true},
-		{"the applicant, whom it is about, reads neither", "sun", unchanged, false, false},
-		{"another post of the case reads neither", "zhao", unchanged, false, false},
-		{"an investigator who is a party reads neither", "li", func(w *workplace) {
+		{name: "its investigator reads both", user: "li", change: unchanged, readsText: true, readsName: true},
+		{name: "an auditor reads both", user: "zhou", change: unchanged, readsText: true, readsName: true},
+		{name: "the applicant, whom it is about, reads neither", user: "sun", change: unchanged},
+		{name: "another post of the case reads neither", user: "zhao", change: unchanged},
+		{name: "an investigator who is a party reads neither", user: "li", change: func(w *workplace) {
 			w.nameParty(procedure.Party{User: "li"})
-		}, false, false},
-		{"an auditor who is a party reads neither", "zhou", func(w *workplace) {
+		}},
+		{name: "an auditor who is a party reads neither", user: "zhou", change: func(w *workplace) {
 			w.nameParty(procedure.Party{User: "zhou"})
-		}, false, false},
-		{"an added signer reads only the text", "li", func(w *workplace) { w.review().Added = "before" }, true, false},
-		{"the clerk who took it down reads both", "zhao", func(w *workplace) {
+		}},
+		{name: "an added signer reads only the text", user: "li", change: func(w *workplace) { w.review().Added = "before" }, readsText: true},
+		{name: "the clerk who took it down reads both", user: "zhao", change: func(w *workplace) {
 			w.events[len(w.events)-1].Actor = procedure.Actor{User: "zhao", Unit: "street", Role: procedure.StreetHead}
-		}, true, true},
+		}, readsText: true, readsName: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -93,25 +93,25 @@ func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 		change func(*workplace)
 		want   string
 	}{
-		{"the post that entered the case does", "sun", unchanged, accepted},
-		{"the handling post does not", "li", unchanged, "slip.not_filer"},
-		{"it does if the entering post is vacant", "li", vacant, accepted},
-		{"it does if that post's only account is disabled", "li", func(w *workplace) {
+		{name: "the post that entered the case does", user: "sun", change: unchanged, want: accepted},
+		{name: "the handling post does not", user: "li", change: unchanged, want: "slip.not_filer"},
+		{name: "it does if the entering post is vacant", user: "li", change: vacant, want: accepted},
+		{name: "it does if that post's only account is disabled", user: "li", change: func(w *workplace) {
 			w.disabled = []string{"sun"}
-		}, accepted},
-		{"it does not if a field is hidden from it", "li", func(w *workplace) {
+		}, want: accepted},
+		{name: "it does not if a field is hidden from it", user: "li", change: func(w *workplace) {
 			vacant(w)
 			w.grant.UI = []byte(`{"only":{"phone":["decide"]}}`)
-		}, "slip.not_filer"},
-		{"a post that does not handle the case never does", "zhao", vacant, "slip.not_filer"},
-		{"a party in the entering post does not", "wang", func(w *workplace) {
+		}, want: "slip.not_filer"},
+		{name: "a post that does not handle the case never does", user: "zhao", change: vacant, want: "slip.not_filer"},
+		{name: "a party in the entering post does not", user: "wang", change: func(w *workplace) {
 			w.appoint("wang", "bureau", procedure.DepartmentClerk)
 			w.nameParty(procedure.Party{User: "wang"})
-		}, "slip.not_filer"},
-		{"nobody replaces the code of a resident who filed online", "li", func(w *workplace) {
+		}, want: "slip.not_filer"},
+		{name: "nobody replaces the code of a resident who filed online", user: "li", change: func(w *workplace) {
 			w.kase.InitiatorRole = procedure.Resident
-		}, "slip.none"},
-		{"an internal case has no slip", "sun", func(w *workplace) { w.grant.Public = false }, "slip.none"},
+		}, want: "slip.none"},
+		{name: "an internal case has no slip", user: "sun", change: func(w *workplace) { w.grant.Public = false }, want: "slip.none"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

@@ -117,7 +117,7 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, m Loaded, t record.Tas
 	for _, option := range stage.Options {
 		blocker := m.blockers[t.ID][option.Answer]
 		takesForm := stage.EditsForm && !option.Last
-		needsPerson := option.Opinion || blocker.ByHand || takesForm && stage.EndsOnlyIfPrompted
+		needsPerson := option.Opinion || blocker.ByHand || (takesForm && stage.EndsOnlyIfPrompted)
 		if blocker.Why != nil || needsPerson {
 			continue
 		}

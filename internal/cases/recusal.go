@@ -95,7 +95,8 @@ func (m Loaded) stageRecusal(name string) procedure.Recusal {
 // Even after leaving, they may not judge its election.
 func (m Loaded) communityAnswerers() (parties []procedure.Party) {
 	for _, t := range m.Tasks {
-		if post := t.Post(); t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
+		post := t.Post()
+		if t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
 			parties = append(parties, answerersAsParties(t)...)
 		}
 	}
@@ -190,7 +191,8 @@ func (m Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 			t.Title, t.Holder.Role.Title())
 	}
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
-	if stage, _ := m.proc.Stage(t.Stage); c.Action == procedure.ActAddAfter && (stage.Irrevocable || stage.Optional && stage.EditsForm) {
+	stage, _ := m.proc.Stage(t.Stage)
+	if c.Action == procedure.ActAddAfter && (stage.Irrevocable || (stage.Optional && stage.EditsForm)) {
 		return procedure.NoSignerAfter(stage)
 	}
 	return m.checkTaskRecusal(t)
@@ -229,7 +231,7 @@ func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 		return nil
 	}
 	want := to.Role.Level()
-	if c.Level == want || want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community {
+	if c.Level == want || (want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community) {
 		return nil
 	}
 	return procedure.Invalidf("target.level", "%s是%s，不设%s。请选择一个%s；要交给%s的，请选择相应的答复。",
@@ -255,7 +257,7 @@ func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c pr
 	for _, stage := range stages {
 		gets, postUnit := stage.Name == t.Stage, assignedPost(m.Tasks, t).Unit
 		if c.Action == procedure.ActAnswer {
-			named := option.To != nil && stage.Seat.Role == option.To.Role || slices.Contains(option.Then, stage.Name)
+			named := (option.To != nil && stage.Seat.Role == option.To.Role) || slices.Contains(option.Then, stage.Name)
 			gets, postUnit = named && stage.Seat.Where == procedure.AtTarget, c.Target.Unit
 		}
 		if !gets {

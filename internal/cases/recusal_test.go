@@ -103,21 +103,22 @@ func TestNoSignerFollowsAnAnswerThatTakesEffectAtOnce(t *testing.T) {
 
 func TestATargetIsOfALevelThatHasThePost(t *testing.T) {
 	t.Parallel()
-	street, department := &procedure.Addressee{Role: procedure.StreetOffice}, &procedure.Addressee{Role: procedure.DepartmentClerk}
+	street := &procedure.Addressee{Role: procedure.StreetOffice}
+	department := &procedure.Addressee{Role: procedure.DepartmentClerk}
 	for i, c := range []struct {
 		to    *procedure.Addressee
 		level procedure.Level
 		user  string
 		want  bool
 	}{
-		{nil, procedure.Community, "", true},
-		{street, procedure.Street, "", true},
-		{street, procedure.District, "", false},
-		{street, procedure.District, "li", true},
-		{department, procedure.District, "", true},
-		{department, procedure.Street, "", false},
-		{department, procedure.Community, "", false},
-		{&procedure.Addressee{Role: procedure.StreetOffice, Levels: []procedure.Level{procedure.Community}}, procedure.Community, "", true},
+		{to: nil, level: procedure.Community, user: "", want: true},
+		{to: street, level: procedure.Street, user: "", want: true},
+		{to: street, level: procedure.District, user: "", want: false},
+		{to: street, level: procedure.District, user: "li", want: true},
+		{to: department, level: procedure.District, user: "", want: true},
+		{to: department, level: procedure.Street, user: "", want: false},
+		{to: department, level: procedure.Community, user: "", want: false},
+		{to: &procedure.Addressee{Role: procedure.StreetOffice, Levels: []procedure.Level{procedure.Community}}, level: procedure.Community, user: "", want: true},
 	} {
 		err := checkTargetLevel(c.to, procedure.Command{Level: c.level, Target: &procedure.Holder{User: c.user}})
 		require.Equal(t, c.want, err == nil, "row %d", i)

@@ -16,7 +16,7 @@ const maxLeads = 20
 // Leads returns the lead case to which k is joined (并案), that case's lead, and so on, without tasks that ended before k was joined. It is
 // nil if k ended other than by completion. It checks no permission, so the caller must show nothing about the leads' residents.
 func (s *Service) Leads(ctx context.Context, k record.Case) (leads []record.Desk, err error) {
-	if k.JoinedTo == "" || !k.State.Open() && k.State != procedure.Completed {
+	if k.JoinedTo == "" || (!k.State.Open() && k.State != procedure.Completed) {
 		return nil, nil
 	}
 	since := *k.JoinedAt
@@ -47,7 +47,8 @@ func (s *Service) loadReplies(ctx context.Context, m Loaded) (all []Reply, err e
 		tasks = append(tasks, lead.Tasks...)
 	}
 	for _, t := range tasks {
-		if o, _ := (procedure.Stage{Options: t.Options}).Option(t.Answer); o.Told && t.State == record.TaskDone && t.Added == "" && t.ClosedAt != nil {
+		o, _ := (procedure.Stage{Options: t.Options}).Option(t.Answer)
+		if o.Told && t.State == record.TaskDone && t.Added == "" && t.ClosedAt != nil {
 			all = append(all, Reply{At: *t.ClosedAt, Unit: t.Holder.UnitName, Label: o.Word(), Text: t.Opinion})
 		}
 	}

@@ -51,7 +51,8 @@ func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error
 	if c.byCase == nil || len(c.byCase) >= maxPinnedCases || len(c.distinct) >= maxPinnedRules {
 		c.byCase, c.distinct = map[pinnedKey]*procedure.Filing{}, nil
 	}
-	if i := slices.IndexFunc(c.distinct, func(f *procedure.Filing) bool { return f.Pack == pinned.Pack && reflect.DeepEqual(f, pinned) }); i >= 0 {
+	i := slices.IndexFunc(c.distinct, func(f *procedure.Filing) bool { return f.Pack == pinned.Pack && reflect.DeepEqual(f, pinned) })
+	if i >= 0 {
 		pinned = c.distinct[i]
 	} else {
 		c.distinct = append(c.distinct, pinned)

@@ -24,7 +24,9 @@ func TestPinnedRulesAreReadOncePerCase(t *testing.T) {
 		require.NoError(t, err)
 		return f.Figures["days"]
 	}
-	first, second, refiled := record.Case{Number: "1"}, record.Case{Number: "2"}, record.Case{Number: "1", StartedAt: time.Unix(1, 0)}
+	first := record.Case{Number: "1"}
+	second := record.Case{Number: "2"}
+	refiled := record.Case{Number: "1", StartedAt: time.Unix(1, 0)}
 	lost := errors.New("lost")
 	_, err := c.get(first, func() (procedure.Filing, error) { return procedure.Filing{}, lost })
 	require.ErrorIs(t, err, lost)

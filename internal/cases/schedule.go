@@ -104,7 +104,8 @@ func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calen
 		case s.Day == today:
 			m.State = "today"
 		}
-		if j := slices.IndexFunc(plan.Findings, func(f procedure.Finding) bool { return f.Field == s.Key && f.Level != procedure.Fine }); j >= 0 && m.State != "done" {
+		j := slices.IndexFunc(plan.Findings, func(f procedure.Finding) bool { return f.Field == s.Key && f.Level != procedure.Fine })
+		if j >= 0 && m.State != "done" {
 			m.Risk = plan.Findings[j].Message
 		}
 		line = append(line, m)

@@ -237,7 +237,7 @@ func (m Loaded) planReassignment(ctx context.Context, seating procedure.Seating,
 	}
 	if why == "" {
 		newcomer, err := m.hasOnlyNewHolders(ctx, seating, t)
-		if err != nil || vacant == t.Unmanned && !t.AllRecused && !newcomer {
+		if err != nil || (vacant == t.Unmanned && !t.AllRecused && !newcomer) {
 			return nil, err
 		}
 		return []procedure.Assignment{{Holder: t.Holder, Vacant: vacant, Newcomer: newcomer}}, nil

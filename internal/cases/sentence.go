@@ -89,7 +89,9 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 	if w.Until == nil || p.Beginnings[w.What] == "" {
 		return procedure.Sentence{}, false
 	}
-	lead, day, rest := "现在等到 ", calendar.DateOf(*w.Until).Seen(now), " "+p.Beginnings[w.What]+"。"
+	lead := "现在等到 "
+	day := calendar.DateOf(*w.Until).Seen(now)
+	rest := " " + p.Beginnings[w.What] + "。"
 	parts := []procedure.Phrase{{Text: lead}, {Text: day, Strong: true}, {Text: rest}}
 	return procedure.Sentence{Text: lead + day + rest, Parts: parts, Tone: procedure.ToneNormal}, true
 }
@@ -128,7 +130,7 @@ func (m Loaded) distinguishingPost(h procedure.Holder) string {
 	isColleague := func(unit string, role procedure.Role) bool { return unit == h.Unit && role != "" && role != h.Role }
 	shared := isColleague(m.Case.Unit, m.Case.InitiatorRole) ||
 		slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return isColleague(t.Holder.Unit, t.Holder.Role) })
-	if !shared && !h.Role.IsOffice() || h.User != "" || h.Role == "" {
+	if (!shared && !h.Role.IsOffice()) || h.User != "" || h.Role == "" {
 		return ""
 	}
 	return h.PostTitle()

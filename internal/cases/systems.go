@@ -144,7 +144,8 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	}
 	call.Digest = idempotency.Digest(in.Kind, canonical, contents)
 	// A stored reference may have the digest of the form's bytes instead of its values.
-	if first, err := s.Reader.Command(ctx, call.Key); err == nil && first.Request == idempotency.Digest(in.Kind, []byte(in.Form), contents) {
+	first, err := s.Reader.Command(ctx, call.Key)
+	if err == nil && first.Request == idempotency.Digest(in.Kind, []byte(in.Form), contents) {
 		call.Digest = first.Request
 	}
 	stored, err := s.fileOnce(ctx, call, in)

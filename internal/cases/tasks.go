@@ -57,7 +57,9 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		m := s.loadedFromTask(who, t)
 		by := filers[t.Case]
 		if t.Unfinished() && m.holdsTask(t) {
-			m.Case.Initiator, m.Case.Unit, m.Case.InitiatorRole = by.User, by.Unit, by.Role
+			m.Case.Initiator = by.User
+			m.Case.Unit = by.Unit
+			m.Case.InitiatorRole = by.Role
 			m.Case.Responsible, m.Case.Issuer = by.Responsible, by.Issuer
 			if m, err = s.applyPinnedRules(ctx, m); err != nil {
 				return nil, err
@@ -123,7 +125,7 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
 	}
 	last := m.findAnswerBefore(t)
-	if last == nil || last.Opinion == "" || last.Sign != procedure.Single && last.Sign != procedure.Any { // of several who answered together none speaks for all
+	if last == nil || last.Opinion == "" || (last.Sign != procedure.Single && last.Sign != procedure.Any) { // of several who answered together none speaks for all
 		return nil
 	}
 	o, known := procedure.Stage{Options: last.Options}.Option(last.Answer)
@@ -131,7 +133,7 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 		return nil
 	}
 	// An answer of a definition does not name a stage that has a condition.
-	leads := slices.Contains(o.Then, t.Stage) || m.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage
+	leads := slices.Contains(o.Then, t.Stage) || (m.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
 	if o.Effect != procedure.Back && !(o.Opinion && leads) {
 		return nil
 	}

@@ -37,7 +37,7 @@ func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 		return nil
 	}
 	t := m.Tasks[i]
-	if m.holdsTask(t) || c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator {
+	if m.holdsTask(t) || (c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator) {
 		return nil
 	}
 	if c.Action == procedure.ActRead && t.Owner != nil {

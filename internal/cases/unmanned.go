@@ -54,9 +54,15 @@ func (s *Service) specifyUnmannedCause(ctx context.Context, m Loaded, e procedur
 		return text, nil
 	}
 	for _, h := range []procedure.Holder{m.Tasks[i].Holder, m.Tasks[i].Post()} { // it may have moved since
-		who, either, vacant, disabled := h.UnitName+"的"+h.RoleName, "岗位空缺或账号停用", "岗位空缺", "账号已停用"
+		who := h.UnitName + "的" + h.RoleName
+		either := "岗位空缺或账号停用"
+		vacant := "岗位空缺"
+		disabled := "账号已停用"
 		if h.User != "" {
-			who, either, vacant, disabled = h.Title(), "的账号已停用或已没有岗位", "已不在原岗位", "的账号已停用"
+			who = h.Title()
+			either = "的账号已停用或已没有岗位"
+			vacant = "已不在原岗位"
+			disabled = "的账号已停用"
 		}
 		if p.Text != who+either {
 			continue

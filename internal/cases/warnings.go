@@ -22,7 +22,7 @@ func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedu
 	for _, f := range found {
 		field, _, _ := strings.Cut(f.Field, ".")
 		_, isPrivate := private[field]
-		mayQuote := isPrivate || len(private) > 0 && (field == "" || p.Definition != "")
+		mayQuote := isPrivate || (len(private) > 0 && (field == "" || p.Definition != ""))
 		if f.Level == procedure.Warn && (!mayQuote || f.Code == flow.CodeUnlisted) {
 			kept = append(kept, procedure.Finding{Level: f.Level, Code: f.Code, Field: f.Field, Message: f.Message})
 		}

@@ -38,7 +38,7 @@ func (s *Service) applyWithheld(ctx context.Context, m Loaded) (Loaded, error) {
 // readsOpinion reports whether the user is among the readers of a private opinion.
 func (m Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 	_, isApplicant := m.applicantActor()
-	if isApplicant && !m.isPartyToCase() || m.who.Has(examinerRoles...) {
+	if (isApplicant && !m.isPartyToCase()) || m.who.Has(examinerRoles...) {
 		return true
 	}
 	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {

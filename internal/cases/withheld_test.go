@@ -30,11 +30,14 @@ func TestWhereAPrivateOpinionIsWithheld(t *testing.T) {
 			s.withheld = s.proc.Withheld
 		}
 	}
-	refusals, all, filing := private("review", procedure.Object), private("review", procedure.NoAnswer), private("", procedure.NoAnswer)
+	refusals := private("review", procedure.Object)
+	all := private("review", procedure.NoAnswer)
+	filing := private("", procedure.NoAnswer)
 	filesOf := func(kind procedure.EventType, payload any) sampleRule[bool] {
 		return ruleOf(t, func(s *sample) bool { return s.withholdsFiles(eventWithData(t, kind, payload)) }, asHead)
 	}
-	agreed, corrected := procedure.Answered{Task: "review", Stage: "review", Answer: procedure.Agree}, procedure.CorrectedOpinion{Task: "review", Stage: "review"}
+	agreed := procedure.Answered{Task: "review", Stage: "review", Answer: procedure.Agree}
+	corrected := procedure.CorrectedOpinion{Task: "review", Stage: "review"}
 	filesOf(procedure.TaskAnswered, agreed).gives(true, "a private answer", all)
 	filesOf(procedure.TaskAnswered, agreed).gives(false, "another answer", refusals)
 	filesOf(procedure.TaskOpened, agreed).gives(false, "no answer", all)

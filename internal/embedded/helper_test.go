@@ -26,10 +26,11 @@ const (
 // Question waits for an update and returns its text.
 func Question(ctx workflow.Context) (string, error) {
 	var answer string
-	if err := workflow.SetUpdateHandler(ctx, updateName, func(_ workflow.Context, text string) (string, error) {
+	err := workflow.SetUpdateHandler(ctx, updateName, func(_ workflow.Context, text string) (string, error) {
 		answer = text
 		return "收到：" + text, nil
-	}); err != nil {
+	})
+	if err != nil {
 		return "", err
 	}
 	if err := workflow.Await(ctx, func() bool { return answer != "" }); err != nil {

@@ -26,7 +26,8 @@ func StoredIdentity(ctx context.Context, dir string) (string, error) {
 	}
 	defer db.Close()
 	var id []byte
-	if err := db.QueryRowContext(ctx, "SELECT id FROM namespaces WHERE name = ?", DefaultNamespace).Scan(&id); err != nil {
+	err = db.QueryRowContext(ctx, "SELECT id FROM namespaces WHERE name = ?", DefaultNamespace).Scan(&id)
+	if err != nil {
 		return "", fmt.Errorf("read %s: %w", dataName, err)
 	}
 	if len(id) != 16 {

@@ -15,13 +15,14 @@ type Batches struct {
 
 // NewBatches returns a Batches that starts the workflow type on the task queue and wakes it with signal. c uses the sweeps' namespace.
 func NewBatches(c client.Client, queue, workflow, signal string) *Batches {
-	return &Batches{c, queue, workflow, signal}
+	return &Batches{client: c, queue: queue, workflow: workflow, signal: signal}
 }
 
 // StartBatch starts the workflow of the ops.Batch with that id, or signals the running one to check for work again before it ends.
 func (b *Batches) StartBatch(ctx context.Context, id string) error {
 	name := "batch:" + id
-	if _, err := b.client.SignalWithStartWorkflow(ctx, name, b.signal, nil, client.StartWorkflowOptions{ID: name, TaskQueue: b.queue}, b.workflow, id); err != nil {
+	_, err := b.client.SignalWithStartWorkflow(ctx, name, b.signal, nil, client.StartWorkflowOptions{ID: name, TaskQueue: b.queue}, b.workflow, id)
+	if err != nil {
 		return fmt.Errorf("start %s: %w", name, err)
 	}
 	return nil

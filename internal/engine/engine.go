@@ -89,7 +89,7 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 		}
 		return handle.Get(ctx, &r)
 	})
-	if isNotFound(err) || isApplicationErrorOfType(err, record.CodeRunFailed) && c.Filing == nil { // a filing stays pending
+	if isNotFound(err) || (isApplicationErrorOfType(err, record.CodeRunFailed) && c.Filing == nil) { // a filing stays pending
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {

@@ -66,7 +66,9 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 					p.Later = cmp.Or(p.Later, e.Command)
 				}
 				if e.Seq == seq {
-					p.Reached, p.Type, p.At = true, e.Type, e.At
+					p.Reached = true
+					p.Type = e.Type
+					p.At = e.At
 				}
 			}
 			if e.GetEventType() == enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED {

@@ -15,7 +15,7 @@ type Sweeper struct {
 
 // NewSweeper returns a Sweeper that starts the named workflow type on a task queue. c is a client of the sweeps' namespace.
 func NewSweeper(c client.Client, queue, workflow string) *Sweeper {
-	return &Sweeper{c, queue, workflow}
+	return &Sweeper{client: c, queue: queue, workflow: workflow}
 }
 
 // Sweep starts a run of all incident detectors under id, or joins the running one with that id, and waits until the run or ctx ends.

@@ -55,13 +55,13 @@ type warning struct{ task, day, user string }
 // Add remembers d if it is a warning, or serves as one.
 func (all Warnings) Add(d Delivery, cal *calendar.Calendar) {
 	if d.Message.IsWarning() || d.Message.servesAsWarning(cal) {
-		all[warning{d.Task, d.Message.Day, d.Person.User}] = true
+		all[warning{task: d.Task, day: d.Message.Day, user: d.Person.User}] = true
 	}
 }
 
 // Repeats reports whether m would warn p of a deadline for the second time.
 func (all Warnings) Repeats(m Message, p Person) bool {
-	return m.IsWarning() && all[warning{m.Task, m.Day, p.User}]
+	return m.IsWarning() && all[warning{task: m.Task, day: m.Day, user: p.User}]
 }
 
 // ReportsSince returns the moment from which earlier reports count. A delay that was last reported before it is reported again.

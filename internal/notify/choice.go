@@ -107,7 +107,7 @@ func (c Choice) EarliestSendTime(m Message, ch Channel, now time.Time) time.Time
 // ignoresQuietHours reports whether m is sent on ch even in quiet hours: it is about an emergency, is of the kind ToExternal, or is
 // urgent. An urgent SMS still waits unless the user has chosen SMS, because most periods end at midnight.
 func (c Choice) ignoresQuietHours(m Message, ch Channel) bool {
-	return m.Emergency || m.Kind == ToExternal || m.Kind.Urgent() && (ch != SMS || c.Wants(SMS))
+	return m.Emergency || m.Kind == ToExternal || (m.Kind.Urgent() && (ch != SMS || c.Wants(SMS)))
 }
 
 // quietUntil returns the end of the quiet hours that include a moment. Outside them it returns the moment itself and false.
@@ -170,7 +170,7 @@ func (c Choice) Check() error {
 	}
 	if c.URL != "" {
 		u, err := url.Parse(c.URL)
-		if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || u.Fragment != "" {
+		if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "" || u.User != nil || u.Fragment != "" {
 			return invalidChoice("机器人地址应以 https:// 开头，不带账号。")
 		}
 	}

@@ -269,7 +269,7 @@ func (s CaseState) toObjectors(m Message) []Message {
 
 // isOpinion reports whether t decides nothing alone: it was added, is signed jointly, or all answers but returns lead to the same stages.
 func isOpinion(t record.Task) bool {
-	if t.Sign != procedure.Single && t.Sign != procedure.Any || t.Added != "" {
+	if (t.Sign != procedure.Single && t.Sign != procedure.Any) || t.Added != "" {
 		return true
 	}
 	next := chosenOption(t).Then

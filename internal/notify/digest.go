@@ -222,7 +222,7 @@ func (m DigestInput) weeklyDigests() []Message {
 		}
 	}
 	for _, i := range m.Items {
-		if !m.isDelay(i) || i.Deadline && m.Calendar.WorkdaysBetween(i.Day, m.today()) <= 1 {
+		if !m.isDelay(i) || (i.Deadline && m.Calendar.WorkdaysBetween(i.Day, m.today()) <= 1) {
 			continue
 		}
 		line := m.lineOf(i)
@@ -236,7 +236,7 @@ func (m DigestInput) weeklyDigests() []Message {
 			}
 			listed[p.User] = true
 			delays[p.User] = append(delays[p.User], delay)
-			if told[report{p.User, delay}] || !i.Deadline && told[report{p.User, undated}] {
+			if told[report{p.User, delay}] || (!i.Deadline && told[report{p.User, undated}]) {
 				known.add(p, i.Holder.Unit, line)
 			} else {
 				all.add(p, i.Holder.Unit, line)

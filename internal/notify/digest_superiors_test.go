@@ -46,13 +46,13 @@ func TestAnEscalatedDelayIsNewsOnlyAfterAChange(t *testing.T) {
 		deadline bool
 		want     int
 	}{
-		"escalated":          {Message{Kind: Escalated, Who: clerk, Day: day}, true, 0},
-		"with others":        {Message{Kind: Escalated, Late: []LineHolder{{"王五", "N.2"}, {clerk, "N.1"}}, Day: day}, true, 0},
-		"another holder":     {Message{Kind: Escalated, Who: "王五", Day: day}, true, 1},
-		"another deadline":   {Message{Kind: Escalated, Who: clerk, Day: "2026-11-02"}, true, 1},
-		"before it was late": {Message{Kind: Escalated, Who: clerk}, true, 1},
-		"without a deadline": {Message{Kind: Escalated, Who: clerk}, false, 0},
-		"only reminded":      {Message{Kind: Early, Who: clerk, Day: day}, true, 1},
+		"escalated":          {sent: Message{Kind: Escalated, Who: clerk, Day: day}, deadline: true, want: 0},
+		"with others":        {sent: Message{Kind: Escalated, Late: []LineHolder{{"王五", "N.2"}, {clerk, "N.1"}}, Day: day}, deadline: true, want: 0},
+		"another holder":     {sent: Message{Kind: Escalated, Who: "王五", Day: day}, deadline: true, want: 1},
+		"another deadline":   {sent: Message{Kind: Escalated, Who: clerk, Day: "2026-11-02"}, deadline: true, want: 1},
+		"before it was late": {sent: Message{Kind: Escalated, Who: clerk}, deadline: true, want: 1},
+		"without a deadline": {sent: Message{Kind: Escalated, Who: clerk}, deadline: false, want: 0},
+		"only reminded":      {sent: Message{Kind: Early, Who: clerk, Day: day}, deadline: true, want: 1},
 	} {
 		in := digestInputOn(18, taskDueOn(9))
 		in.Items[0].Deadline = c.deadline

@@ -66,23 +66,23 @@ func TestWhoIsToldOfAnItemOnWednesdayThe18th(t *testing.T) {
 		change func(*awaited.Item)
 		want   string
 	}{
-		"due today":           {18, keep, ""},
-		"a red card today":    {17, keep, "delayed:sun"},
-		"a pressing red card": {17, func(i *awaited.Item) { i.Pressing = true }, "delayed:sun"},
-		"two days late":       {16, keep, all},
-		"a week late":         {11, keep, "weekly:head delayed:sun"},
-		"a month late":        {-13, keep, "weekly:head delayed:sun"},
-		"over a month late":   {-14, keep, "weekly:head weekly:sun delayed:sun"},
-		"expected today":      {18, expected, "daily:clerk"},
-		"expected yesterday":  {17, expected, all},
-		"suspended":           {16, func(i *awaited.Item) { i.Obstacle = awaited.Suspended }, ""},
-		"vacant":              {16, func(i *awaited.Item) { i.Obstacle = awaited.Vacancy }, "weekly:head delayed:sun"},
-		"repeated silence":    {16, func(i *awaited.Item) { i.Reason = awaited.Lapses }, "weekly:head"},
-		"unreported":          {16, func(i *awaited.Item) { i.Reason, i.Unreported = awaited.Owed, true }, "daily:clerk"},
-		"his own superior":    {16, func(i *awaited.Item) { i.Superior = i.Holder }, "daily:clerk weekly:ops delayed:sun"},
-		"an outside body":     {-14, func(i *awaited.Item) { i.Reason = awaited.Wait }, "weekly:head"},
-		"the applicant's":     {-14, func(i *awaited.Item) { i.Holder.User = "sun" }, "weekly:head"},
-		"below the applicant": {-14, func(i *awaited.Item) { i.Superior.User = "sun" }, "weekly:sun"},
+		"due today":           {due: 18, change: keep, want: ""},
+		"a red card today":    {due: 17, change: keep, want: "delayed:sun"},
+		"a pressing red card": {due: 17, change: func(i *awaited.Item) { i.Pressing = true }, want: "delayed:sun"},
+		"two days late":       {due: 16, change: keep, want: all},
+		"a week late":         {due: 11, change: keep, want: "weekly:head delayed:sun"},
+		"a month late":        {due: -13, change: keep, want: "weekly:head delayed:sun"},
+		"over a month late":   {due: -14, change: keep, want: "weekly:head weekly:sun delayed:sun"},
+		"expected today":      {due: 18, change: expected, want: "daily:clerk"},
+		"expected yesterday":  {due: 17, change: expected, want: all},
+		"suspended":           {due: 16, change: func(i *awaited.Item) { i.Obstacle = awaited.Suspended }, want: ""},
+		"vacant":              {due: 16, change: func(i *awaited.Item) { i.Obstacle = awaited.Vacancy }, want: "weekly:head delayed:sun"},
+		"repeated silence":    {due: 16, change: func(i *awaited.Item) { i.Reason = awaited.Lapses }, want: "weekly:head"},
+		"unreported":          {due: 16, change: func(i *awaited.Item) { i.Reason, i.Unreported = awaited.Owed, true }, want: "daily:clerk"},
+		"his own superior":    {due: 16, change: func(i *awaited.Item) { i.Superior = i.Holder }, want: "daily:clerk weekly:ops delayed:sun"},
+		"an outside body":     {due: -14, change: func(i *awaited.Item) { i.Reason = awaited.Wait }, want: "weekly:head"},
+		"the applicant's":     {due: -14, change: func(i *awaited.Item) { i.Holder.User = "sun" }, want: "weekly:head"},
+		"below the applicant": {due: -14, change: func(i *awaited.Item) { i.Superior.User = "sun" }, want: "weekly:sun"},
 	} {
 		item := taskDueOn(c.due)
 		c.change(&item)
@@ -176,15 +176,15 @@ func TestADigestLinksToAPageThatShowsItsLines(t *testing.T) {
 		lines []Line
 		want  string
 	}{
-		"his task":     {Daily, []Line{task("N", Overdue)}, "/desk"},
-		"his duty":     {Daily, []Line{duty}, "/desk"},
-		"his wait":     {Daily, []Line{{Case: "N"}}, "/cases/N"},
-		"a duty":       {Weekly, []Line{duty}, "/desk?tab=overdue"},
-		"an incident":  {Weekly, []Line{{Page: "/ops/7"}}, "/ops/7"},
-		"one case":     {Weekly, []Line{duty, task("N", Overdue), task("N", Expected)}, "/cases/N"},
-		"all overdue":  {Weekly, []Line{task("N", Overdue), task("M", Overdue)}, "/cases?focus=" + string(record.FocusLate)},
-		"none overdue": {Weekly, []Line{task("N", Expected), task("M", Lapsing)}, "/cases?focus=" + string(record.FocusSilent)},
-		"some overdue": {Weekly, []Line{task("N", Overdue), task("M", Expected)}, "/cases"},
+		"his task":     {kind: Daily, lines: []Line{task("N", Overdue)}, want: "/desk"},
+		"his duty":     {kind: Daily, lines: []Line{duty}, want: "/desk"},
+		"his wait":     {kind: Daily, lines: []Line{{Case: "N"}}, want: "/cases/N"},
+		"a duty":       {kind: Weekly, lines: []Line{duty}, want: "/desk?tab=overdue"},
+		"an incident":  {kind: Weekly, lines: []Line{{Page: "/ops/7"}}, want: "/ops/7"},
+		"one case":     {kind: Weekly, lines: []Line{duty, task("N", Overdue), task("N", Expected)}, want: "/cases/N"},
+		"all overdue":  {kind: Weekly, lines: []Line{task("N", Overdue), task("M", Overdue)}, want: "/cases?focus=" + string(record.FocusLate)},
+		"none overdue": {kind: Weekly, lines: []Line{task("N", Expected), task("M", Lapsing)}, want: "/cases?focus=" + string(record.FocusSilent)},
+		"some overdue": {kind: Weekly, lines: []Line{task("N", Overdue), task("M", Expected)}, want: "/cases"},
 	} {
 		require.Equal(t, c.want, Message{Kind: c.kind, Lines: c.lines}.digestPage(), name)
 	}

@@ -119,10 +119,10 @@ func TestTheEscalationOfADuty(t *testing.T) {
 		duty       awaited.Duty
 		text, page string
 	}{
-		"without a case":   {awaited.Duty{}, blamed, desk},
-		"of a case":        {awaited.Duty{Case: record.Case{Number: "N"}}, blamed, "/cases/N"},
-		"payable too late": {awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now}, "还在等.*轮到这一步时已经超期", desk},
-		"and vacant":       {awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now, Vacant: true}, "请系统管理员任命", desk},
+		"without a case":   {duty: awaited.Duty{}, text: blamed, page: desk},
+		"of a case":        {duty: awaited.Duty{Case: record.Case{Number: "N"}}, text: blamed, page: "/cases/N"},
+		"payable too late": {duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now}, text: "还在等.*轮到这一步时已经超期", page: desk},
+		"and vacant":       {duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now, Vacant: true}, text: "请系统管理员任命", page: desk},
 	} {
 		c.duty.Superior.Unit = "XW"
 		list := dutyMessagesAt(now, c.duty)

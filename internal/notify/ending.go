@@ -102,7 +102,7 @@ func (s CaseState) handsOutWork(t record.Task) bool {
 func (s CaseState) listInstructed(e procedure.Event) (holders []procedure.Holder, err error) {
 	for _, t := range s.Tasks {
 		stage, _ := s.Procedure.Stage(t.Stage)
-		if s.handsOutWork(t) || t.ClosedFor() == procedure.DropCaseEnded && !stage.MayBeOptional() {
+		if s.handsOutWork(t) || (t.ClosedFor() == procedure.DropCaseEnded && !stage.MayBeOptional()) {
 			holders = append(holders, t.Holder)
 		}
 	}
@@ -136,7 +136,7 @@ func (s CaseState) listCopied(e procedure.Event) (holders []procedure.Holder, er
 // opinions, at a stage that cannot turn the case down, have not.
 func (s CaseState) listContributors() (holders []procedure.Holder) {
 	for _, t := range s.Tasks {
-		isHeard := t.Sign == procedure.Collect || t.Sign == procedure.All && !isReview(t.Options)
+		isHeard := t.Sign == procedure.Collect || (t.Sign == procedure.All && !isReview(t.Options))
 		if t.State == record.TaskDone && !isHeard && t.Added == "" && !chosenOption(t).IsRefusal() {
 			holders = append(holders, t.Holder)
 		}

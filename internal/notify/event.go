@@ -34,7 +34,10 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 	case procedure.CaseCopied:
 		var p procedure.Copied
 		err := json.Unmarshal(e.Data, &p)
-		m.Kind, m.To, m.From, m.Remark = Copied, p.To, from, copyRemark(e, p)
+		m.Kind = Copied
+		m.To = p.To
+		m.From = from
+		m.Remark = copyRemark(e, p)
 		if p.Order {
 			m.Kind = Order
 		}

@@ -109,7 +109,7 @@ func TestATaskSaysFromWhomItComes(t *testing.T) {
 
 func TestWhatCountsAsAnEmergency(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ public, urgent, want bool }{{true, true, true}, {true, false, false}, {false, true, false}} {
+	for _, c := range []struct{ public, urgent, want bool }{{public: true, urgent: true, want: true}, {public: true, urgent: false, want: false}, {public: false, urgent: true, want: false}} {
 		s := newStory(t, procedure.Procedure{})
 		s.Procedure.Public = c.public
 		if c.urgent {

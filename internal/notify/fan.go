@@ -111,7 +111,7 @@ func (m Message) IsOutdated(now time.Time) bool {
 	if m.Kind == Due {
 		return !now.Before(day.End())
 	}
-	return !now.Before(day.Start()) && m.At.Before(day.Start()) || !now.Before(day.End())
+	return (!now.Before(day.Start()) && m.At.Before(day.Start())) || !now.Before(day.End())
 }
 
 // Backlog counts the pending and failed messages and deliveries.

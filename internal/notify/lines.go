@@ -55,7 +55,7 @@ func (m *Message) setLines(all []Line) {
 	}
 	places := map[step]int{}
 	for _, l := range all {
-		key := step{l.Urgency, l.Case, l.Step, l.Subject, l.Day, l.For, l.Incident, l.Duty}
+		key := step{urgency: l.Urgency, number: l.Case, title: l.Step, subject: l.Subject, day: l.Day, behalf: l.For, incident: l.Incident, duty: l.Duty}
 		i, known := places[key]
 		switch {
 		case known && i < maxLines:
@@ -105,7 +105,7 @@ func (m Message) Obsolete(ended map[string]bool) bool {
 	if len(m.Late) > 0 {
 		return !slices.ContainsFunc(m.Late, func(h LineHolder) bool { return !ended[h.Task] })
 	}
-	return ended[m.Task] || len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0 && len(m.Rest) == 0
+	return ended[m.Task] || (len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0 && len(m.Rest) == 0)
 }
 
 // Without returns a copy of m whose lines omit the tasks and incidents whose ids are in ended. Lines left without a holder are dropped.
@@ -113,7 +113,7 @@ func (m Message) Without(ended map[string]bool) Message {
 	var lines []Line
 	for _, l := range m.Lines {
 		l.Holders = slices.DeleteFunc(slices.Clone(l.Holders), func(h LineHolder) bool { return ended[h.Task] })
-		if len(l.Holders) > 0 || l.Incident != "" && !ended[l.Incident] {
+		if len(l.Holders) > 0 || (l.Incident != "" && !ended[l.Incident]) {
 			lines = append(lines, l)
 		}
 	}

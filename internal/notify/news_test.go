@@ -121,7 +121,7 @@ func (s *story) news(kind procedure.EventType, by procedure.Actor, payload any) 
 		if m.To.Role == procedure.DepartmentHead {
 			name = "局长"
 		}
-		if s.told[m.SharedSource()+name] || len(m.Except) > 0 && m.Except[0] == name {
+		if s.told[m.SharedSource()+name] || (len(m.Except) > 0 && m.Except[0] == name) {
 			continue
 		}
 		s.told[m.SharedSource()+name] = true
@@ -270,20 +270,20 @@ func TestNewsOfClocks(t *testing.T) {
 		payload any
 		want    string
 	}{
-		"extended":      {procedure.ClockRedated, office, later, "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）"},
-		"short turnout": {procedure.ClockRedated, procedure.SystemEngine, vote, "参与不足，延至 2026年9月15日（周二）。请继续走访"},
-		"by the engine": {procedure.ClockRedated, procedure.SystemEngine, later, "的期限由"},
-		"vote by hand":  {procedure.ClockRedated, office, vote, "的期限由"},
-		"the same day":  {procedure.ClockRedated, procedure.SystemEngine, same, ""},
-		"the first day": {procedure.ClockRedated, office, first, ""},
-		"routine pause": {procedure.ClockPaused, procedure.SystemEngine, vote, ""},
-		"outside body":  {procedure.ClockPaused, procedure.SystemEngine, procedure.Clocked{Wait: "市财政局"}, "暂停计时"},
-		"shortened":     {procedure.ClockRedated, office, earlier, ""},
-		"new holidays":  {procedure.ClockRedated, procedure.SystemSchedule, later, ""},
-		"own extension": {procedure.ClockRedated, applicant, later, ""},
-		"paused":        {procedure.ClockPaused, office, procedure.Clocked{Title: "审批时限", Ground: "hearing"}, "「审批时限」暂停计时"},
-		"correction":    {procedure.ClockPaused, procedure.SystemEngine, procedure.Clocked{Wait: procedure.Applicant}, ""},
-		"suspended":     {procedure.CaseSuspended, office, procedure.Suspended{}, "挂起"},
+		"extended":      {kind: procedure.ClockRedated, by: office, payload: later, want: "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）"},
+		"short turnout": {kind: procedure.ClockRedated, by: procedure.SystemEngine, payload: vote, want: "参与不足，延至 2026年9月15日（周二）。请继续走访"},
+		"by the engine": {kind: procedure.ClockRedated, by: procedure.SystemEngine, payload: later, want: "的期限由"},
+		"vote by hand":  {kind: procedure.ClockRedated, by: office, payload: vote, want: "的期限由"},
+		"the same day":  {kind: procedure.ClockRedated, by: procedure.SystemEngine, payload: same, want: ""},
+		"the first day": {kind: procedure.ClockRedated, by: office, payload: first, want: ""},
+		"routine pause": {kind: procedure.ClockPaused, by: procedure.SystemEngine, payload: vote, want: ""},
+		"outside body":  {kind: procedure.ClockPaused, by: procedure.SystemEngine, payload: procedure.Clocked{Wait: "市财政局"}, want: "暂停计时"},
+		"shortened":     {kind: procedure.ClockRedated, by: office, payload: earlier, want: ""},
+		"new holidays":  {kind: procedure.ClockRedated, by: procedure.SystemSchedule, payload: later, want: ""},
+		"own extension": {kind: procedure.ClockRedated, by: applicant, payload: later, want: ""},
+		"paused":        {kind: procedure.ClockPaused, by: office, payload: procedure.Clocked{Title: "审批时限", Ground: "hearing"}, want: "「审批时限」暂停计时"},
+		"correction":    {kind: procedure.ClockPaused, by: procedure.SystemEngine, payload: procedure.Clocked{Wait: procedure.Applicant}, want: ""},
+		"suspended":     {kind: procedure.CaseSuspended, by: office, payload: procedure.Suspended{}, want: "挂起"},
 	} {
 		texts := newStory(t, admission.Procedure()).news(c.kind, c.by, c.payload)
 		if c.want == "" {

@@ -38,23 +38,23 @@ func TestHold(t *testing.T) {
 		channel   notify.Channel
 		now, want string
 	}{
-		"by day":                           {usual, notify.Urged, notify.Mail, "2026-09-07 10:00", "2026-09-07 10:00"},
-		"at night":                         {usual, notify.Urged, notify.Mail, "2026-09-07 22:00", "2026-09-08 08:00"},
-		"after midnight":                   {usual, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 08:00"},
-		"the first quiet minute":           {usual, notify.Urged, notify.Mail, "2026-09-07 21:00", "2026-09-08 08:00"},
-		"the minute before":                {usual, notify.Urged, notify.Mail, "2026-09-07 20:59", "2026-09-07 20:59"},
-		"the first minute of the morning":  {usual, notify.Urged, notify.Mail, "2026-09-08 08:00", "2026-09-08 08:00"},
-		"a red card does not wait":         {usual, notify.Red, notify.Mail, "2026-09-08 00:00", "2026-09-08 00:00"},
-		"nor does what goes to a superior": {texted, notify.Escalated, notify.SMS, "2026-09-08 00:00", "2026-09-08 00:00"},
-		"but the district's SMS does":      {notify.DefaultChoice(), notify.Red, notify.SMS, "2026-09-08 00:00", "2026-09-08 08:00"},
-		"in the platform":                  {usual, notify.Early, notify.InApp, "2026-09-08 00:00", "2026-09-08 00:00"},
-		"without quiet hours":              {never, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
-		"the start of noon":                {noon, notify.Urged, notify.Mail, "2026-09-08 12:00", "2026-09-08 14:00"},
-		"after noon":                       {noon, notify.Urged, notify.Mail, "2026-09-08 14:01", "2026-09-08 14:01"},
-		"a reset does not wait":            {usual, notify.Reset, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
-		"to a supplier":                    {usual, notify.ToExternal, notify.SMS, "2026-09-08 03:00", "2026-09-08 03:00"},
-		"over noon":                        {noon, notify.Urged, notify.Mail, "2026-09-08 12:30", "2026-09-08 14:00"},
-		"at night, quiet at noon":          {noon, notify.Urged, notify.Mail, "2026-09-08 03:00", "2026-09-08 03:00"},
+		"by day":                           {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 10:00", want: "2026-09-07 10:00"},
+		"at night":                         {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 22:00", want: "2026-09-08 08:00"},
+		"after midnight":                   {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 08:00"},
+		"the first quiet minute":           {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 21:00", want: "2026-09-08 08:00"},
+		"the minute before":                {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 20:59", want: "2026-09-07 20:59"},
+		"the first minute of the morning":  {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 08:00", want: "2026-09-08 08:00"},
+		"a red card does not wait":         {choice: usual, kind: notify.Red, channel: notify.Mail, now: "2026-09-08 00:00", want: "2026-09-08 00:00"},
+		"nor does what goes to a superior": {choice: texted, kind: notify.Escalated, channel: notify.SMS, now: "2026-09-08 00:00", want: "2026-09-08 00:00"},
+		"but the district's SMS does":      {choice: notify.DefaultChoice(), kind: notify.Red, channel: notify.SMS, now: "2026-09-08 00:00", want: "2026-09-08 08:00"},
+		"in the platform":                  {choice: usual, kind: notify.Early, channel: notify.InApp, now: "2026-09-08 00:00", want: "2026-09-08 00:00"},
+		"without quiet hours":              {choice: never, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
+		"the start of noon":                {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 12:00", want: "2026-09-08 14:00"},
+		"after noon":                       {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 14:01", want: "2026-09-08 14:01"},
+		"a reset does not wait":            {choice: usual, kind: notify.Reset, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
+		"to a supplier":                    {choice: usual, kind: notify.ToExternal, channel: notify.SMS, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
+		"over noon":                        {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 12:30", want: "2026-09-08 14:00"},
+		"at night, quiet at noon":          {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
 	} {
 		got := c.choice.EarliestSendTime(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
 		require.Equal(t, at(t, c.want), got.In(calendar.Zone), name)
@@ -224,17 +224,17 @@ func TestOf(t *testing.T) {
 		want    notify.Kind
 		to      procedure.Holder
 	}{
-		{procedure.TaskOpened, procedure.Opened{Task: task.ID, Holder: office}, notify.Opened, office},
-		{procedure.TaskMoved, procedure.Moved{Task: task.ID, Holder: office}, notify.Moved, office},
-		{procedure.TaskReopened, procedure.Tasked{Task: task.ID}, notify.Reopened, office},
-		{procedure.TaskUrged, procedure.Urged{Task: task.ID}, notify.Urged, office},
-		{procedure.TaskReminded, procedure.Reminded{Task: task.ID, Rung: procedure.RungEarly}, notify.Early, office},
-		{procedure.TaskReminded, procedure.Reminded{Task: task.ID, Rung: procedure.RungYellow}, notify.Yellow, office},
-		{procedure.TaskReminded, procedure.Reminded{Task: task.ID, Rung: procedure.RungDue}, notify.Due, office},
-		{procedure.TaskReminded, procedure.Reminded{Task: task.ID, Rung: procedure.RungRed}, notify.Red, office},
-		{procedure.TaskReminded, procedure.Reminded{Task: task.ID, Rung: procedure.RungEscalate, To: &above}, notify.Escalated, above},
-		{procedure.CaseCopied, procedure.Copied{Copy: "c", To: above}, notify.Copied, above},
-		{procedure.CaseClosed, procedure.Closed{}, notify.Closed, procedure.Holder{Unit: "XW-TJ", User: "sun", UserName: "示例-孙一"}},
+		{kind: procedure.TaskOpened, payload: procedure.Opened{Task: task.ID, Holder: office}, want: notify.Opened, to: office},
+		{kind: procedure.TaskMoved, payload: procedure.Moved{Task: task.ID, Holder: office}, want: notify.Moved, to: office},
+		{kind: procedure.TaskReopened, payload: procedure.Tasked{Task: task.ID}, want: notify.Reopened, to: office},
+		{kind: procedure.TaskUrged, payload: procedure.Urged{Task: task.ID}, want: notify.Urged, to: office},
+		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungEarly}, want: notify.Early, to: office},
+		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungYellow}, want: notify.Yellow, to: office},
+		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungDue}, want: notify.Due, to: office},
+		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungRed}, want: notify.Red, to: office},
+		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungEscalate, To: &above}, want: notify.Escalated, to: above},
+		{kind: procedure.CaseCopied, payload: procedure.Copied{Copy: "c", To: above}, want: notify.Copied, to: above},
+		{kind: procedure.CaseClosed, payload: procedure.Closed{}, want: notify.Closed, to: procedure.Holder{Unit: "XW-TJ", User: "sun", UserName: "示例-孙一"}},
 	} {
 		require.True(t, notify.CausesMessage(c.kind))
 		e := procedure.NewEvent(c.kind, time.Now(), by, "", c.payload)

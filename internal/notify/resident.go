@@ -32,7 +32,10 @@ const answeredRemark = "已有答复"
 // ForJoined returns a resident's message readdressed to the resident of the joined case c, and whether to send it: only a message
 // about a reply is sent, and only while c is open.
 func (m Message) ForJoined(c record.Case) (Message, bool) {
-	m.Source, m.Case, m.Seq, m.Title = m.Source+"."+c.Number, c.Number, 0, c.Title
+	m.Source = m.Source + "." + c.Number
+	m.Case = c.Number
+	m.Seq = 0
+	m.Title = c.Title
 	m.To.Unit, m.To.UnitName = c.Unit, c.UnitName
 	return m, m.Remark == answeredRemark && c.State.Open()
 }
@@ -61,7 +64,8 @@ func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (rec
 		if err != nil {
 			return m, false, err
 		}
-		if i := slices.IndexFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" }); i >= 0 && t.Added == "" {
+		i := slices.IndexFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" })
+		if i >= 0 && t.Added == "" {
 			m.Task, m.Remark = t.ID, answeredRemark
 			if t.Options[i].Applicant {
 				m.Remark = "需要补正"

@@ -32,7 +32,7 @@ func (m Message) isAddressedTo(p Person) bool { return p.User != "" && p.User ==
 
 // IsOwnResult reports whether m tells the applicant the result of his case.
 func (m Message) IsOwnResult() bool {
-	return m.Kind == Closed || m.Kind == Decided && m.Subject == filedByPost
+	return m.Kind == Closed || (m.Kind == Decided && m.Subject == filedByPost)
 }
 
 // completeClosed adds the result to m, the applicant's message about the end. He does not get it if the case has only run out.

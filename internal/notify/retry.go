@@ -31,12 +31,15 @@ func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 	if o.Err == nil {
 		return r
 	}
-	r.State, r.Attempts, r.Reason = Failed, o.Failures, o.Err.Error()
+	r.State = Failed
+	r.Attempts = o.Failures
+	r.Reason = o.Err.Error()
 	permanent, isPermanent := errors.AsType[*retry.PermanentError](o.Err)
 	switch {
 	case !o.Next.IsZero():
 		r.State, r.Next = Queued, o.Next
-		if end, quiet := d.Choice.quietUntil(at); quiet && !d.Choice.ignoresQuietHours(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
+		end, quiet := d.Choice.quietUntil(at)
+		if quiet && !d.Choice.ignoresQuietHours(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
 			r.Held = end
 		}
 	case d.Kind == ToExternal: // no operator could mend or resend it, so it must not count as a failure on the health page

@@ -59,7 +59,9 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		i.State = Acknowledged
 		text = "已知悉。" + text
 	case Assign:
-		i.State, i.Assignee, i.Named = Assigned, a.To, a.ToName
+		i.State = Assigned
+		i.Assignee = a.To
+		i.Named = a.ToName
 		text = "指派给" + a.ToName + "。" + text
 	case Ended:
 		i.State = Resolved

@@ -23,17 +23,17 @@ func TestAct(t *testing.T) {
 		refused string
 		says    string
 	}{
-		"known":             {Open, Act{What: Acknowledge, Text: "正在查"}, Acknowledged, "已知悉。正在查。", "", ""},
-		"known without":     {Open, Act{What: Acknowledge}, Acknowledged, "已知悉。", "", ""},
-		"known twice":       {Assigned, Act{What: Acknowledge}, "", "", CodeKnown, "已有人知悉"},
-		"assigned":          {Open, Act{What: Assign, ToName: "示例-水", To: "shui"}, Assigned, "指派给示例-水。", "", ""},
-		"passed on":         {Assigned, Act{What: Assign, ToName: "示例-杜", To: "du", Text: "她在现场。"}, Assigned, "指派给示例-杜。她在现场。", "", ""},
-		"comment":           {Acknowledged, Act{What: Comment, Text: "已联系"}, Acknowledged, "已联系。", "", ""},
-		"comment afterward": {Resolved, Act{What: Comment, Text: "已核实"}, Resolved, "已核实。", "", ""},
-		"closed":            {Assigned, Act{What: Ended, Text: "重复"}, Resolved, "人工关闭：重复。", "", ""},
-		"closed twice":      {Resolved, Act{What: Ended, Text: "重复"}, "", "", CodeOver, "已经解决（原因已消除）"},
-		"too late":          {Open, Act{What: Comment, Version: -1}, "", "", CodeStale, "示例-白已先一步在9月7日（周一） 09:00指派给示例-水，您的操作没有生效"},
-		"unknown":           {Open, Act{What: "wish"}, "", "", "incident.act", "wish"},
+		"known":             {state: Open, act: Act{What: Acknowledge, Text: "正在查"}, want: Acknowledged, text: "已知悉。正在查。"},
+		"known without":     {state: Open, act: Act{What: Acknowledge}, want: Acknowledged, text: "已知悉。"},
+		"known twice":       {state: Assigned, act: Act{What: Acknowledge}, want: "", refused: CodeKnown, says: "已有人知悉"},
+		"assigned":          {state: Open, act: Act{What: Assign, ToName: "示例-水", To: "shui"}, want: Assigned, text: "指派给示例-水。"},
+		"passed on":         {state: Assigned, act: Act{What: Assign, ToName: "示例-杜", To: "du", Text: "她在现场。"}, want: Assigned, text: "指派给示例-杜。她在现场。"},
+		"comment":           {state: Acknowledged, act: Act{What: Comment, Text: "已联系"}, want: Acknowledged, text: "已联系。"},
+		"comment afterward": {state: Resolved, act: Act{What: Comment, Text: "已核实"}, want: Resolved, text: "已核实。"},
+		"closed":            {state: Assigned, act: Act{What: Ended, Text: "重复"}, want: Resolved, text: "人工关闭：重复。"},
+		"closed twice":      {state: Resolved, act: Act{What: Ended, Text: "重复"}, want: "", refused: CodeOver, says: "已经解决（原因已消除）"},
+		"too late":          {state: Open, act: Act{What: Comment, Version: -1}, want: "", refused: CodeStale, says: "示例-白已先一步在9月7日（周一） 09:00指派给示例-水，您的操作没有生效"},
+		"unknown":           {state: Open, act: Act{What: "wish"}, want: "", refused: "incident.act", says: "wish"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -197,7 +197,9 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 	if err != nil {
 		return nil, agreed, err
 	}
-	says, does, who := "没有这件办件", "办理中", onlyEngine
+	says := "没有这件办件"
+	does := "办理中"
+	who := onlyEngine
 	switch {
 	case state.Open() && in.Running() && d.Examine != nil:
 		drift, err := d.Examine(ctx, number)
@@ -209,7 +211,9 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 	case state.Open() == in.Running():
 		return nil, agreed, nil
 	case state.Open():
-		says, does, who = "仍在办理", "已"+endingTexts[in.Status]+"结束", onlyRecord
+		says = "仍在办理"
+		does = "已" + endingTexts[in.Status] + "结束"
+		who = onlyRecord
 		if !known {
 			does = "没有这件办件"
 		}

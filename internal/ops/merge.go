@@ -20,7 +20,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 	wait := debounces[kind]
 	byCause := map[string]Incident{}
 	for _, i := range known {
-		if old, twice := byCause[i.Cause]; !twice || old.State == Resolved && !old.Quiet {
+		if old, twice := byCause[i.Cause]; !twice || (old.State == Resolved && !old.Quiet) {
 			byCause[i.Cause] = i
 		}
 	}
@@ -38,7 +38,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		if f.Since.IsZero() {
 			interrupted := i.Missing != nil && now.Sub(*i.Missing) > wait.after // no sweep came in time to resolve it
 			f.Since = now
-			if old && (i.State != Resolved && !interrupted || i.Quiet) {
+			if old && ((i.State != Resolved && !interrupted) || i.Quiet) {
 				f.Since = i.Since
 			}
 		}
@@ -48,14 +48,14 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		case old && i.Quiet && len(f.Cases) <= i.Count && !isDueAgain(i, now):
 			// A user closed it while the cause persisted, and it has not grown.
 		case now.Sub(f.Since) < wait.before:
-		case old && (i.Quiet || i.Ended != nil && now.Sub(*i.Ended) < reopenWindow):
+		case old && (i.Quiet || (i.Ended != nil && now.Sub(*i.Ended) < reopenWindow)):
 			changes = append(changes, reopenIncident(i, f, now))
 		default:
 			changes = append(changes, openIncident(kind, f, now))
 		}
 	}
 	for _, i := range known {
-		if seen[i.Cause] || i.State == Resolved && !i.Quiet {
+		if seen[i.Cause] || (i.State == Resolved && !i.Quiet) {
 			continue
 		}
 		seen[i.Cause] = true
@@ -121,7 +121,9 @@ func markMissing(i Incident, after time.Duration, now time.Time) Change {
 		return Change{Incident: i}
 	}
 	i.Version++
-	i.State, i.Ended, i.How = Resolved, &now, "原因已消除"
+	i.State = Resolved
+	i.Ended = &now
+	i.How = "原因已消除"
 	if i.Cured != nil && !i.Cured.After(*i.Missing) { // the cause disappeared after the repair
 		i.How = "处置后已恢复"
 	}

@@ -26,17 +26,17 @@ func TestMerge(t *testing.T) {
 		sweeps []sweep
 	}{
 		"a person is late and acts": {Overdue, []sweep{
-			{0, seen("task", 1, 0), Open, 1}, {time.Minute, seen("task", 1, time.Minute), Open, 1}, {2 * time.Minute, nil, Resolved, 1},
+			{after: 0, found: seen("task", 1, 0), want: Open, times: 1}, {after: time.Minute, found: seen("task", 1, time.Minute), want: Open, times: 1}, {after: 2 * time.Minute, found: nil, want: Resolved, times: 1},
 		}},
 		"a machine's trouble that is over at once is none": {Retrying, []sweep{
 			{0, seen("error", 1, 5*time.Second), "", 0}, {time.Minute, nil, "", 0},
 		}},
 		"a machine's trouble is not over at the first good moment": {Code, []sweep{
-			{0, seen("error", 1, 0), Open, 1}, {time.Minute, nil, Open, 1}, {90 * time.Second, seen("error", 1, 0), Open, 1},
-			{2 * time.Minute, nil, Open, 1}, {3 * time.Minute, nil, Resolved, 1},
+			{after: 0, found: seen("error", 1, 0), want: Open, times: 1}, {after: time.Minute, found: nil, want: Open, times: 1}, {after: 90 * time.Second, found: seen("error", 1, 0), want: Open, times: 1},
+			{after: 2 * time.Minute, found: nil, want: Open, times: 1}, {after: 3 * time.Minute, found: nil, want: Resolved, times: 1},
 		}},
 		"what comes back soon is the same incident": {Overdue, []sweep{
-			{0, seen("task", 1, 0), Open, 1}, {time.Minute, nil, Resolved, 1}, {2 * time.Minute, seen("task", 1, 0), Open, 2},
+			{after: 0, found: seen("task", 1, 0), want: Open, times: 1}, {after: time.Minute, found: nil, want: Resolved, times: 1}, {after: 2 * time.Minute, found: seen("task", 1, 0), want: Open, times: 2},
 		}},
 		"what comes back late is a new one": {Overdue, []sweep{
 			{0, seen("task", 1, 0), Open, 1}, {time.Minute, nil, Resolved, 1}, {time.Hour, seen("task", 1, 0), Open, 1},

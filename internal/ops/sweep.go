@@ -63,7 +63,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 		began := s.Watch()
 		found, err := runGuarded(ctx, func(ctx context.Context) ([]Finding, error) { return d.Detect(ctx, now) })
 		found = addDutyFindings(found, d.Kind(), duties, now)
-		noEngine = noEngine || d.Kind() == NoEngine && len(found) > 0
+		noEngine = noEngine || (d.Kind() == NoEngine && len(found) > 0)
 		run := Run{Kind: d.Kind(), At: now, Took: s.Watch().Sub(began), Found: len(found)}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)

@@ -78,7 +78,9 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 // channelFindings groups failed deliveries into one finding per channel and reason, without a unit: a channel serves all districts.
 func channelFindings(list []FailedDelivery) []Finding {
 	var found []Finding
-	at, counts, listed := map[string]int{}, map[string]int{}, map[[2]string]bool{}
+	at := map[string]int{}
+	counts := map[string]int{}
+	listed := map[[2]string]bool{}
 	for _, f := range list {
 		cause := f.Channel + "/" + f.Why
 		counts[cause]++

@@ -27,7 +27,7 @@ func (c Contact) Change() ContactChange {
 		}
 		return &text
 	}
-	return ContactChange{given(c.Phone), given(c.Mail), given(c.Workplace)}
+	return ContactChange{Phone: given(c.Phone), Mail: given(c.Mail), Workplace: given(c.Workplace)}
 }
 
 // mobile matches a mainland mobile number with an optional country code, and the marks that people put between its digits.

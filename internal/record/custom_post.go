@@ -40,14 +40,16 @@ func (c CustomPost) Roles() []procedure.Role {
 // Allows reports whether an appointment to the custom post may have a role. Those who were appointed before it had a level
 // remain members, because their cases and tasks name that role.
 func (c CustomPost) Allows(role procedure.Role) bool {
-	return slices.Contains(c.Roles(), role) || role == procedure.Member && c.Role != ""
+	return slices.Contains(c.Roles(), role) || (role == procedure.Member && c.Role != "")
 }
 
 // Appoint returns one Post for each role of the custom post, with the user, unit and term of p. It stores nothing.
 func (c CustomPost) Appoint(p Post) []Post {
 	var rows []Post
 	for _, role := range c.Roles() {
-		p.Role, p.RoleName, p.Custom = role, c.Title, c.ID
+		p.Role = role
+		p.RoleName = c.Title
+		p.Custom = c.ID
 		rows = append(rows, p)
 	}
 	return rows

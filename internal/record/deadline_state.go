@@ -32,7 +32,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	}
 	early := d.Stopped.Before(d.Deadline.Due) || d.isMetOnEarlierDay(tasks)
 	switch {
-	case early && (awaited || dropped || has(TaskClosed) && !has(TaskDone)):
+	case early && (awaited || dropped || (has(TaskClosed) && !has(TaskDone))):
 		return "中途停止"
 	case early:
 		return "按期结束"

@@ -25,18 +25,18 @@ func TestDeadlineStateName(t *testing.T) {
 		tasks   []Task
 		want    string
 	}{
-		"kept":                     {early, nil, nil, "按期结束"},
-		"missed":                   {due, nil, nil, "到期后结束"},
-		"waited out":               {due, display, nil, "已届满"},
-		"display cut short":        {early, display, nil, "中途停止"},
-		"voting was cut short":     {early, voting, nil, "按期结束"},
-		"dropped with its case":    {early, nil, ended("k"), "中途停止"},
-		"another task was dropped": {early, nil, ended("other"), "按期结束"},
-		"a code outranks words":    {early, nil, []Task{{Clock: "k", DropCause: procedure.DropUnneeded, WhyClosed: "办件已结束"}}, "按期结束"},
-		"nobody has answered":      {early, nil, []Task{{Clock: "k", State: TaskClosed}}, "中途停止"},
-		"a colleague has answered": {early, nil, []Task{{Clock: "k", State: TaskClosed}, {Clock: "k", State: TaskDone}}, "按期结束"},
-		"a wait without a code":    {due, []Wait{{For: "公示届满"}}, nil, "已届满"},
-		"a task without a code":    {early, nil, []Task{{Clock: "k", WhyClosed: "办件已结束：撤销"}}, "中途停止"},
+		"kept":                     {stopped: early, waits: nil, tasks: nil, want: "按期结束"},
+		"missed":                   {stopped: due, waits: nil, tasks: nil, want: "到期后结束"},
+		"waited out":               {stopped: due, waits: display, tasks: nil, want: "已届满"},
+		"display cut short":        {stopped: early, waits: display, tasks: nil, want: "中途停止"},
+		"voting was cut short":     {stopped: early, waits: voting, tasks: nil, want: "按期结束"},
+		"dropped with its case":    {stopped: early, waits: nil, tasks: ended("k"), want: "中途停止"},
+		"another task was dropped": {stopped: early, waits: nil, tasks: ended("other"), want: "按期结束"},
+		"a code outranks words":    {stopped: early, waits: nil, tasks: []Task{{Clock: "k", DropCause: procedure.DropUnneeded, WhyClosed: "办件已结束"}}, want: "按期结束"},
+		"nobody has answered":      {stopped: early, waits: nil, tasks: []Task{{Clock: "k", State: TaskClosed}}, want: "中途停止"},
+		"a colleague has answered": {stopped: early, waits: nil, tasks: []Task{{Clock: "k", State: TaskClosed}, {Clock: "k", State: TaskDone}}, want: "按期结束"},
+		"a wait without a code":    {stopped: due, waits: []Wait{{For: "公示届满"}}, tasks: nil, want: "已届满"},
+		"a task without a code":    {stopped: early, waits: nil, tasks: []Task{{Clock: "k", WhyClosed: "办件已结束：撤销"}}, want: "中途停止"},
 	} {
 		d := Deadline{Clock: "k", Title: "公示", State: "stopped", Stopped: &c.stopped, Deadline: calendar.Deadline{Due: due}}
 		require.Equal(t, c.want, d.StateName(c.waits, c.tasks, due), name)

@@ -27,7 +27,7 @@ func (d Deadline) IsOfOneRound() bool { return strings.Contains(d.Clock, "#") }
 
 // OnlyRunsOut reports whether nobody must finish within this clock of a kind of case, as for a vote or the suspension of a purchase.
 func (d Deadline) OnlyRunsOut(kind procedure.Kind) bool {
-	return procedure.IsAnnouncedClock(d.Clock) || kind == "purchase-complaint" && d.Clock == "suspension"
+	return procedure.IsAnnouncedClock(d.Clock) || (kind == "purchase-complaint" && d.Clock == "suspension")
 }
 
 // MovesElectionDay reports whether an answer in a kind of case moves an election day, so that the open tasks are planned anew.

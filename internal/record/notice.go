@@ -64,7 +64,7 @@ func (n Notice) MayObject(today string) bool { return n.Objections >= today }
 // Open reports whether a notice is current on a day: it is on display and any list that it announces is in force, or
 // objections are still accepted.
 func (n Notice) Open(today string) bool {
-	return n.ReplacedBy == "" && (n.Until == "" || n.Until >= today) || n.MayObject(today)
+	return (n.ReplacedBy == "" && (n.Until == "" || n.Until >= today)) || n.MayObject(today)
 }
 
 // The kinds of notice.

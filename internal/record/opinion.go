@@ -33,7 +33,7 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 		Task    string          `json:"task,omitempty"`
 		Opinion string          `json:"opinion"`
 		Fields  json.RawMessage `json:"fields,omitempty"`
-	}{c.Case, c.Task, c.Opinion, c.TypedFields()})
+	}{Case: c.Case, Task: c.Task, Opinion: c.Opinion, Fields: c.TypedFields()})
 	if err != nil {
 		return Draft{}, fmt.Errorf("opinion: %w", err)
 	}

@@ -117,7 +117,8 @@ type PastCall struct {
 // Subject returns the reason with which the activity probably refused or failed. It takes the subject of the first task opened after the
 // call, where workflows put that reason. If there is no such subject, it returns a general Chinese reason.
 func (c PastCall) Subject() string {
-	if o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true }); o != nil && o.Subject != "" {
+	o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true })
+	if o != nil && o.Subject != "" {
 		return o.Subject
 	}
 	return "上次没有办成"

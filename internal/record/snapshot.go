@@ -88,7 +88,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 	entered := map[round]int64{} // in which order
 	again := map[round]bool{}    // asked again after one answer was taken back: the others stand in the next round
 	for i, t := range d.Tasks {
-		r := round{t.Stage, t.Lane, t.Round}
+		r := round{stage: t.Stage, lane: t.Lane, n: t.Round}
 		if _, known := entered[r]; !known {
 			entered[r] = int64(i)
 		}
@@ -102,7 +102,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 	}
 	turns := make([]procedure.TaskSnapshot, 0, len(d.Tasks))
 	for _, t := range d.Tasks {
-		r := round{t.Stage, t.Lane, t.Round}
+		r := round{stage: t.Stage, lane: t.Lane, n: t.Round}
 		for t.State == TaskDone && t.Added == "" && again[r] {
 			r.n++
 		}

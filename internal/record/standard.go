@@ -36,7 +36,7 @@ func (m Migration) ApprovalOf(number string) *StandardApproval {
 // IsReady reports whether a case is to be moved, and waits neither for a confirmation nor for the day of its new standard.
 func (m Migration) IsReady(c MigrationCase, today calendar.Date) bool {
 	approval := m.ApprovalOf(c.Case)
-	isDue := approval == nil || approval.By != nil && !today.Before(m.From)
+	isDue := approval == nil || (approval.By != nil && !today.Before(m.From))
 	return m.State == MigrationRunning && c.Pending() && isDue
 }
 

@@ -101,7 +101,7 @@ func (t Task) Post() procedure.Holder { return *cmp.Or(t.Seat, t.Owner, &t.Holde
 
 // WasOpenedFor reports whether t is the task of a post, or of its substitute.
 func (t Task) WasOpenedFor(post procedure.Holder) bool {
-	return t.Post().IsSame(post) || t.Recused != nil && t.Recused.From.IsSame(post)
+	return t.Post().IsSame(post) || (t.Recused != nil && t.Recused.From.IsSame(post))
 }
 
 // Handed records who passed a task to its holder, how, and with what request.

@@ -40,7 +40,7 @@ func (u Unit) PlacedUnder(parent Unit) Unit {
 	if parent.Level == procedure.District {
 		u.District = parent.Code
 	}
-	if u.Level == procedure.District || u.Level == procedure.Street && u.District == "" {
+	if u.Level == procedure.District || (u.Level == procedure.Street && u.District == "") {
 		u.District = u.Code
 	}
 	return u

@@ -29,7 +29,8 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	}
 	old := slices.DeleteFunc(slices.Collect(maps.Keys(names)), func(name string) bool { return names[name] == name })
 	for _, text := range typed {
-		if _, isName := names[text]; !isName && slices.ContainsFunc(old, func(name string) bool { return strings.Contains(text, name) }) {
+		_, isName := names[text]
+		if !isName && slices.ContainsFunc(old, func(name string) bool { return strings.Contains(text, name) }) {
 			names[text] = text
 		}
 	}
@@ -46,12 +47,14 @@ func SignedBySuccessor(signed string, units []Unit) string {
 	var issuer Unit
 	short := func(u Unit) string { return strings.TrimSuffix(u.Name, streetSuffix) }
 	for _, u := range units {
-		if name := short(u); strings.HasPrefix(signed, name) && (len(name) > len(short(issuer)) || name == short(issuer) && u.MergedInto == "") {
+		name := short(u)
+		if strings.HasPrefix(signed, name) && (len(name) > len(short(issuer)) || (name == short(issuer) && u.MergedInto == "")) {
 			issuer = u
 		}
 	}
 	body := strings.TrimPrefix(signed, short(issuer))
-	if i := slices.IndexFunc(units, func(u Unit) bool { return u.Code == issuer.MergedInto }); i >= 0 && !strings.Contains(body, "选举委员会") {
+	i := slices.IndexFunc(units, func(u Unit) bool { return u.Code == issuer.MergedInto })
+	if i >= 0 && !strings.Contains(body, "选举委员会") {
 		return short(units[i]) + body
 	}
 	return signed

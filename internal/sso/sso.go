@@ -60,7 +60,7 @@ func New(c Config, proxy outbound.Proxy) (*Provider, error) {
 
 // isSecureURL reports whether a URL is https, or http on the loopback address.
 func isSecureURL(u *url.URL) bool {
-	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback())
+	return (u.Scheme == "https" && u.Host != "") || (u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()))
 }
 
 // discover fetches the provider's OpenID configuration. Its error wraps ErrDown.
@@ -165,7 +165,7 @@ func (c claims) stringClaim(name string) string { s, _ := c[name].(string); retu
 func (c claims) satisfy(rule string) bool {
 	name, value, _ := strings.Cut(rule, "=")
 	list, _ := c[name].([]any)
-	return rule == "yes" || value != "" && (c.stringClaim(name) == value || slices.Contains(list, any(value)))
+	return rule == "yes" || (value != "" && (c.stringClaim(name) == value || slices.Contains(list, any(value))))
 }
 
 // LogoutURL returns the URL that ends the session of an ID token and redirects to back; "" if the provider has no secure one.

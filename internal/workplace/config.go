@@ -85,7 +85,7 @@ func (c Config) withDefaults() (Config, error) {
 	require(c.Verification == "" || verification.MatchString(c.Verification), "VERIFY", "应是 WW_verify_ 开头的那个文件里的一行字母和数字")
 	calls, err := strconv.Atoi(cmp.Or(c.MonthlyCalls, "0"))
 	require(err == nil && calls >= 0, "MONTHLY_CALLS", "须为整数，0 是不限")
-	require(c.UserPath == "" || strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# "), "USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
+	require(c.UserPath == "" || (strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# ")), "USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
 	require(isEmptyOrBaseURL(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
 	require(isEmptyOrBaseURL(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
 	require(isEmptyOrBaseURL(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
@@ -107,5 +107,5 @@ func (c Config) withDefaults() (Config, error) {
 func isEmptyOrBaseURL(address string) bool {
 	u, err := url.Parse(address)
 	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
-	return address == "" || isWebAddress && u.User == nil && !strings.ContainsAny(address, "?#")
+	return address == "" || (isWebAddress && u.User == nil && !strings.ContainsAny(address, "?#"))
 }

@@ -33,8 +33,8 @@ const (
 )
 
 var (
-	monthUsedUp   = meaning{Exhausted, "本月的接口调用量已经用完", "钉钉开发者后台的用量：增购，或者等到下个月"}
-	banned        = meaning{Down, "暂时禁止调用接口，过后会自动重试", ""}
+	monthUsedUp   = meaning{class: Exhausted, reason: "本月的接口调用量已经用完", advice: "钉钉开发者后台的用量：增购，或者等到下个月"}
+	banned        = meaning{class: Down, reason: "暂时禁止调用接口，过后会自动重试", advice: ""}
 	dingTalkCodes = map[string]meaning{
 		"-1": busy, "90002": busy, "90018": busy, "143103": busy, "143104": busy,
 		"90001": banned, "90003": banned, "90004": banned, "90005": banned, "90006": banned,
@@ -43,8 +43,8 @@ var (
 		"40056": wrongAgent, "70003": wrongAgent, "70004": wrongAgent,
 		"40078": codeUsed, "40029": codeUsed,
 		"90020":          monthUsedUp,
-		"invalid.client": {Setup, "不认应用的 Client ID 或者密钥", " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID"},
-		"50004":          {Setup, "没有让应用读这个部门", "通讯录权限的范围，应是全部员工"},
+		"invalid.client": {class: Setup, reason: "不认应用的 Client ID 或者密钥", advice: " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID"},
+		"50004":          {class: Setup, reason: "没有让应用读这个部门", advice: "通讯录权限的范围，应是全部员工"},
 		"60011":          noPermission, "60020": untrustedIP,
 	}
 	// dingTalkFamilies explain the codes of the new API by a part of their names.
@@ -53,12 +53,12 @@ var (
 		meaning
 	}{
 		{"QpsLimit", busy}, {"flowControlError", busy}, {"lockError", busy}, {"ApiCountLimit", monthUsedUp}, {"IpNotInWhiteList", untrustedIP},
-		{"PermissionDenied", meaning{Setup, noPermission.reason, "应用的权限 Todo.Todo.Write 和 Todo.Todo.Read"}},
+		{"PermissionDenied", meaning{class: Setup, reason: noPermission.reason, advice: "应用的权限 Todo.Todo.Write 和 Todo.Todo.Read"}},
 	}
 )
 
 func newDingTalk(c Config, proxy outbound.Proxy, meter Meter, now func() time.Time) *dingTalk {
-	d := &dingTalk{newTransport(DingTalk, dingTalkPerSecond, proxy, now), c, meter}
+	d := &dingTalk{transport: newTransport(DingTalk, dingTalkPerSecond, proxy, now), config: c, meter: meter}
 	d.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
 		err := d.callWithStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
@@ -106,7 +106,7 @@ func (d *dingTalk) countCall(ctx context.Context, err error) error {
 func (*dingTalk) Vendor() Vendor { return DingTalk }
 
 // Limits returns how many messages one person can receive in a day.
-func (*dingTalk) Limits() []Limit { return []Limit{{500, 24 * time.Hour, "天"}} }
+func (*dingTalk) Limits() []Limit { return []Limit{{Most: 500, Within: 24 * time.Hour, Title: "天"}} }
 
 // Entry returns the ids with which a page asks the 钉钉 client for an authorisation code. There is no redirect.
 func (d *dingTalk) Entry(_, _ string) Entry {

@@ -12,7 +12,7 @@ const dingTalkSubject = 1024 // characters
 // callTodoAPI calls the to-do API for an owner, and counts the call against the monthly quota.
 func (d *dingTalk) callTodoAPI(ctx context.Context, method, owner, path string, body object, answer any) error {
 	return d.countCall(ctx, d.withAccessToken(ctx, func(token string) error {
-		return d.callWithStatus(ctx, request{method, d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token, body}, answer)
+		return d.callWithStatus(ctx, request{method: method, url: d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token: token, body: body}, answer)
 	}))
 }
 

@@ -60,11 +60,11 @@ func (v Vendor) explainCode(meanings map[string]meaning, code, words string) *Er
 
 // Meanings that both vendors have.
 var (
-	busy         = meaning{Busy, "繁忙，或者调用太快", ""}
-	tokenEnded   = meaning{expired, "不认刚发的访问凭证", "接口地址的设置"}
-	noMember     = meaning{NoMember, "里没有这个账号，或者它已停用、不在应用的可见范围", ""}
-	codeUsed     = meaning{BadCode, "的登录凭证已经用过或者过时", ""}
-	untrustedIP  = meaning{Setup, "不接受本机的出口 IP", "应用的可信 IP 名单"}
-	wrongAgent   = meaning{Setup, "不认应用的 AgentId", " GONGZHI_WORKPLACE_AGENT_ID"}
-	noPermission = meaning{Setup, "没有给应用这项权限", "应用的权限和可见范围"}
+	busy         = meaning{class: Busy, reason: "繁忙，或者调用太快", advice: ""}
+	tokenEnded   = meaning{class: expired, reason: "不认刚发的访问凭证", advice: "接口地址的设置"}
+	noMember     = meaning{class: NoMember, reason: "里没有这个账号，或者它已停用、不在应用的可见范围", advice: ""}
+	codeUsed     = meaning{class: BadCode, reason: "的登录凭证已经用过或者过时", advice: ""}
+	untrustedIP  = meaning{class: Setup, reason: "不接受本机的出口 IP", advice: "应用的可信 IP 名单"}
+	wrongAgent   = meaning{class: Setup, reason: "不认应用的 AgentId", advice: " GONGZHI_WORKPLACE_AGENT_ID"}
+	noPermission = meaning{class: Setup, reason: "没有给应用这项权限", advice: "应用的权限和可见范围"}
 )

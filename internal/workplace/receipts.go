@@ -77,7 +77,7 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 // settleReceipt stores the result o of asking whether message s was delivered, or when to ask again, and whether the recipient's account
 // exists. dropped is the vendor's reason for not delivering s, and fails the delivery. If the last query fails, only its error is noted.
 func (l *Link) settleReceipt(ctx context.Context, s Sent, o retry.Outcome, dropped string) error {
-	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || o.Err == nil && dropped == "" {
+	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || (o.Err == nil && dropped == "") {
 		l.logError(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))
 	}
 	s.Asked, s.Next = s.Asked+1, o.Next

@@ -69,9 +69,9 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 		return
 	case class == Exhausted:
 		year, month, _ := now.In(calendar.Zone).Date()
-		faults = append(faults, Fault{Calls, err.Error(), time.Date(year, month+1, 1, 0, 0, 0, 0, calendar.Zone)})
+		faults = append(faults, Fault{Part: Calls, Reason: err.Error(), Until: time.Date(year, month+1, 1, 0, 0, 0, 0, calendar.Zone)})
 	case p != Todos && (class == Down || class == Setup): // each to-do keeps its own failure
-		faults[0] = Fault{p, err.Error(), now.Add(faultLife)}
+		faults[0] = Fault{Part: p, Reason: err.Error(), Until: now.Add(faultLife)}
 	}
 	for _, f := range faults {
 		l.logError(ctx, l.Store.NoteWorkplaceFault(ctx, f))

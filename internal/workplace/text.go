@@ -24,7 +24,7 @@ func truncate(text string, limit int, size func(string) int) string {
 // stripControls removes bidirectional marks, surrounding white space and control characters. It keeps the line feeds within the text.
 func stripControls(text string) string {
 	return strings.TrimSpace(strings.Map(func(r rune) rune {
-		if r != '\n' && unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
+		if (r != '\n' && unicode.IsControl(r)) || unicode.Is(unicode.Bidi_Control, r) {
 			return -1
 		}
 		return r

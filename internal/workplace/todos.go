@@ -57,7 +57,7 @@ func (l *Link) syncTodos(ctx context.Context, vendor TodoList, day string) error
 		},
 		History: func(t Todo) retry.History { return retry.History{Failures: t.Failures} },
 		Send: retry.SendEach(func(ctx context.Context, t *Todo) error {
-			if t.Ended && (t.Owner == "" || t.Created && t.Remote == "") { // nothing to close
+			if t.Ended && (t.Owner == "" || (t.Created && t.Remote == "")) { // nothing to close
 				return nil
 			}
 			if affectsAllCalls(failure) {
@@ -126,9 +126,13 @@ func (l *Link) settleTodo(ctx context.Context, t Todo, o retry.Outcome) error {
 		class == Refused && t.Ended && t.Failures >= maxRefusals:
 		return l.Store.DeleteTodo(ctx, t.Source)
 	case o.Err == nil:
-		t.Failures, t.Reason, t.Next = 0, "", o.At
+		t.Failures = 0
+		t.Reason = ""
+		t.Next = o.At
 	default:
-		t.Failures, t.Reason, t.Next = o.Failures, o.Err.Error(), o.Next
+		t.Failures = o.Failures
+		t.Reason = o.Err.Error()
+		t.Next = o.Next
 	}
 	return l.Store.SaveTodo(ctx, t)
 }

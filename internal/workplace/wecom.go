@@ -27,19 +27,19 @@ const (
 	weComRepeats = 4 * 3600
 )
 
-var appDisabled = meaning{Setup, "已停用这个应用，或者禁止它调用接口", "管理后台里应用的状态"}
+var appDisabled = meaning{class: Setup, reason: "已停用这个应用，或者禁止它调用接口", advice: "管理后台里应用的状态"}
 
 var weComCodes = map[string]meaning{
 	"-1": busy, "45009": busy, "45033": busy, "45036": busy,
 	"40014": tokenEnded, "42001": tokenEnded,
 	"40003": noMember, "46004": noMember, "60111": noMember, "60021": noMember, "81013": noMember,
 	"40029": codeUsed, "42003": codeUsed,
-	"40001": {Setup, "不认应用的密钥", " GONGZHI_WORKPLACE_SECRET"},
-	"40091": {Setup, "不认应用的密钥", " GONGZHI_WORKPLACE_SECRET"},
-	"40013": {Setup, "不认企业 ID", " GONGZHI_WORKPLACE_CORP_ID"},
+	"40001": {class: Setup, reason: "不认应用的密钥", advice: " GONGZHI_WORKPLACE_SECRET"},
+	"40091": {class: Setup, reason: "不认应用的密钥", advice: " GONGZHI_WORKPLACE_SECRET"},
+	"40013": {class: Setup, reason: "不认企业 ID", advice: " GONGZHI_WORKPLACE_CORP_ID"},
 	"40056": wrongAgent, "301002": wrongAgent,
 	"50003": appDisabled, "60031": appDisabled, "48006": appDisabled,
-	"50001": {Setup, "不认本系统的域名", "应用的可信域名，端口也要一致"},
+	"50001": {class: Setup, reason: "不认本系统的域名", advice: "应用的可信域名，端口也要一致"},
 	"48002": noPermission, "60011": noPermission, "60020": untrustedIP,
 }
 
@@ -86,7 +86,7 @@ func (*weCom) Vendor() Vendor { return WeCom }
 
 // Limits returns how many messages one person can receive in a minute and in an hour.
 func (*weCom) Limits() []Limit {
-	return []Limit{{30, time.Minute, "分钟"}, {1000, time.Hour, "小时"}}
+	return []Limit{{Most: 30, Within: time.Minute, Title: "分钟"}, {Most: 1000, Within: time.Hour, Title: "小时"}}
 }
 
 // Entry returns the OAuth URL that redirects to back with a code and state. The vendor checks the order of its parameters.
@@ -120,7 +120,7 @@ func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
 		return "", &Error{Class: Outsider, Reason: "不是本单位企业微信的成员"}
 	}
 	err := w.get(ctx, "/cgi-bin/user/get", url.Values{"userid": {who.Account}}, &member)
-	if e, ok := err.(*Error); ok && e.code == "60011" || err == nil && member.isClosed() {
+	if e, ok := err.(*Error); (ok && e.code == "60011") || (err == nil && member.isClosed()) {
 		return "", w.errNoMember()
 	}
 	return who.Account, err

@@ -62,11 +62,11 @@ func (k *checker) checkTextFields(f Form) {
 		limit              int
 		need               bool
 	}{
-		{"title", "事项", f.Title, maxTitle, true}, {"legal", "依据", f.Legal, maxText, true}, {"need", "必要性", f.Need, maxText, true},
-		{"content", "社区做什么", f.Content, maxText, true}, {"payer", "经费承担", f.Payer, maxTitle, true},
-		{"training", "培训与物资", f.Training, maxText, false}, {"systems", "台账与系统", f.Systems, maxText, false},
-		{"not_negative", "不属于负面清单的理由", f.NotNegative, maxText, false},
-		{"impact", "居民影响", f.Impact, maxText, false}, {"exit", "退出条件", f.Exit, maxText, true}, {"contact", "联系人", f.Contact, maxTitle, true},
+		{field: "title", label: "事项", text: f.Title, limit: maxTitle, need: true}, {field: "legal", label: "依据", text: f.Legal, limit: maxText, need: true}, {field: "need", label: "必要性", text: f.Need, limit: maxText, need: true},
+		{field: "content", label: "社区做什么", text: f.Content, limit: maxText, need: true}, {field: "payer", label: "经费承担", text: f.Payer, limit: maxTitle, need: true},
+		{field: "training", label: "培训与物资", text: f.Training, limit: maxText, need: false}, {field: "systems", label: "台账与系统", text: f.Systems, limit: maxText, need: false},
+		{field: "not_negative", label: "不属于负面清单的理由", text: f.NotNegative, limit: maxText, need: false},
+		{field: "impact", label: "居民影响", text: f.Impact, limit: maxText, need: false}, {field: "exit", label: "退出条件", text: f.Exit, limit: maxText, need: true}, {field: "contact", label: "联系人", text: f.Contact, limit: maxTitle, need: true},
 	} {
 		k.checkText(t.field, t.label, t.text, t.limit, t.need)
 	}
@@ -234,8 +234,8 @@ type burden struct {
 // listBurdens returns, in a fixed order, the four extra demands on communities that get a warning; on is true for those f makes.
 func listBurdens(f Form) []burden {
 	return []burden{
-		{f.Demands.Plaque, "plaque", "挂牌"}, {f.Demands.Body, "body", "设立机构"}, {f.Demands.Ledger, "ledger", "另建台账"},
-		{f.Demands.Appraisal, "appraisal", "考核排名"},
+		{on: f.Demands.Plaque, field: "plaque", text: "挂牌"}, {on: f.Demands.Body, field: "body", text: "设立机构"}, {on: f.Demands.Ledger, field: "ledger", text: "另建台账"},
+		{on: f.Demands.Appraisal, field: "appraisal", text: "考核排名"},
 	}
 }
 

@@ -56,9 +56,9 @@ func burdensBearers(p procedure.Progress) bool {
 		return false
 	}
 	a, b := was.Demands, is.Demands
-	addsOffice := b.Plaque && !a.Plaque || b.Body && !a.Body
-	addsRecords := b.Ledger && !a.Ledger || b.System && !a.System
+	addsOffice := (b.Plaque && !a.Plaque) || (b.Body && !a.Body)
+	addsRecords := (b.Ledger && !a.Ledger) || (b.System && !a.System)
 	addsAppraisal := b.Appraisal && !a.Appraisal
 	demandsMore := addsOffice || addsRecords || addsAppraisal
-	return demandsMore || is.PersonDays > was.PersonDays || is.Fen < was.Fen || is.Term == LongTerm && was.Term != LongTerm
+	return demandsMore || is.PersonDays > was.PersonDays || is.Fen < was.Fen || (is.Term == LongTerm && was.Term != LongTerm)
 }

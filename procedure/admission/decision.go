@@ -47,7 +47,7 @@ func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) 
 		k.Warn("admission.start_past", "start", "开始日期%s已经过去：各社区确认经费到位以后才开始", f.Start.Long())
 	}
 	heardStart := cmp.Or(applied.NeededStart, applied.Start)
-	if f.Start.Before(heardStart) || !applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End)) {
+	if f.Start.Before(heardStart) || (!applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End))) {
 		k.Warn("admission.longer", "end", "起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见")
 	}
 }

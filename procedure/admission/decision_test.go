@@ -103,10 +103,10 @@ func TestADecisionGetsTheReviewedWorkloadAndAProposalOfReports(t *testing.T) {
 func TestTheMeetingMayNotAddWorkOfTheNegativeList(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ reviewed, decided, want string }{
-		"added": {"带路", "走访招商引资企业",
-			"block admission.negative_list content 改写的内容涉及负面清单第 7 项「招商引资」。不许社区做的事，请写在意见里"},
-		"mentioned before":  {"走访招商引资企业", "只走访招商引资企业一次", ""},
-		"other listed work": {"带路", "流动人口登记", ""},
+		"added": {reviewed: "带路", decided: "走访招商引资企业",
+			want: "block admission.negative_list content 改写的内容涉及负面清单第 7 项「招商引资」。不许社区做的事，请写在意见里"},
+		"mentioned before":  {reviewed: "走访招商引资企业", decided: "只走访招商引资企业一次", want: ""},
+		"other listed work": {reviewed: "带路", decided: "流动人口登记", want: ""},
 	} {
 		r, meeting := atTheMeeting(changed(func(f *Form) { f.Content = c.reviewed }))
 		r.items = []procedure.ListItem{

@@ -31,7 +31,7 @@ const (
 func (f Form) findRepeatedRejection(c Context) string {
 	for _, r := range c.Rejected {
 		o := r.Form
-		near := f.overlapsInTime(o) || f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason))
+		near := f.overlapsInTime(o) || (f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason)))
 		again := identity.SameReference(f.Content, o.Content) || strings.TrimSpace(f.NewFacts) != ""
 		if r.Own && identity.SameReference(f.Title, o.Title) && f.sharesCommunity(o) && near && again {
 			return r.Number
@@ -106,7 +106,7 @@ func (k *checker) checkReapplication(f Form, c Context) {
 func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) ([]Rejected, error) {
 	var out []Rejected
 	match := func(title string) bool {
-		return identity.SameReference(f.Title, title) || len(out) < maxAlike && f.hasSimilarTitle(title)
+		return identity.SameReference(f.Title, title) || (len(out) < maxAlike && f.hasSimilarTitle(title))
 	}
 	for a, err := range i.RejectedTitled(ctx, who.District, Kind, match) {
 		if err != nil {

@@ -26,7 +26,8 @@ func TestTheAppliedScopeFollowsTheApplicantAndNotTheMeeting(t *testing.T) {
 	}
 	started := event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Facts: encode(Facts{PersonDays: 5})}})
 	started.Seq = 1
-	supplemented, decided := carrying(answer(Supplement, &procedure.Amends{}), 4, 7), carrying(answer(Decision, &procedure.Amends{}), 6, 2)
+	supplemented := carrying(answer(Supplement, &procedure.Amends{}), 4, 7)
+	decided := carrying(answer(Decision, &procedure.Amends{}), 6, 2)
 	for name, c := range map[string]struct {
 		events []procedure.Event
 		want   int64

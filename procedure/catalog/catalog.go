@@ -51,27 +51,27 @@ type entry struct {
 // entries lists every built-in procedure in the order of the catalogue. r may be nil if no intake is called.
 func entries(r Reads) []entry {
 	return []entry{
-		{admission.Procedure, admission.Intake(r), ""},
-		{refusal.Procedure, refusal.Intake(r), ""},
-		{revision.Procedure, revision.Intake(r), ""},
-		{consent.Procedure, consent.Intake(r), Polls},
-		{convention.Procedure, convention.Intake(r), ""},
-		{programme.Procedure, programme.Intake(r), Elections},
-		{party.Procedure, party.Intake(r), ""},
-		{election.Procedure, election.Intake(r), Elections},
-		{recall.Procedure, recall.Intake(r), Elections},
-		{departure.Procedure, departure.Intake(r), Elections},
-		{byelection.Procedure, byelection.Intake(r), Elections},
-		{ruling.Complaints, ruling.ComplaintIntake(r), Elections},
-		{ruling.Annulments, ruling.AnnulmentIntake(r), Elections},
-		{ruling.Postponements, ruling.PostponementIntake(r), Elections},
-		{small.Procedure, small.Intake(r), Purchases},
-		{purchase.Procedure, purchase.Intake(r), Purchases},
-		{remedy.Inquiries, remedy.InquiryIntake(r), Purchases},
-		{remedy.Challenges, remedy.ChallengeIntake(r), Purchases},
-		{remedy.Complaints, remedy.ComplaintIntake(r), Purchases},
-		{grant.Procedure, grant.Intake(r), Purchases},
-		{project.Procedure, project.Intake(r), Purchases},
+		{procedure: admission.Procedure, intake: admission.Intake(r), feature: ""},
+		{procedure: refusal.Procedure, intake: refusal.Intake(r), feature: ""},
+		{procedure: revision.Procedure, intake: revision.Intake(r), feature: ""},
+		{procedure: consent.Procedure, intake: consent.Intake(r), feature: Polls},
+		{procedure: convention.Procedure, intake: convention.Intake(r), feature: ""},
+		{procedure: programme.Procedure, intake: programme.Intake(r), feature: Elections},
+		{procedure: party.Procedure, intake: party.Intake(r), feature: ""},
+		{procedure: election.Procedure, intake: election.Intake(r), feature: Elections},
+		{procedure: recall.Procedure, intake: recall.Intake(r), feature: Elections},
+		{procedure: departure.Procedure, intake: departure.Intake(r), feature: Elections},
+		{procedure: byelection.Procedure, intake: byelection.Intake(r), feature: Elections},
+		{procedure: ruling.Complaints, intake: ruling.ComplaintIntake(r), feature: Elections},
+		{procedure: ruling.Annulments, intake: ruling.AnnulmentIntake(r), feature: Elections},
+		{procedure: ruling.Postponements, intake: ruling.PostponementIntake(r), feature: Elections},
+		{procedure: small.Procedure, intake: small.Intake(r), feature: Purchases},
+		{procedure: purchase.Procedure, intake: purchase.Intake(r), feature: Purchases},
+		{procedure: remedy.Inquiries, intake: remedy.InquiryIntake(r), feature: Purchases},
+		{procedure: remedy.Challenges, intake: remedy.ChallengeIntake(r), feature: Purchases},
+		{procedure: remedy.Complaints, intake: remedy.ComplaintIntake(r), feature: Purchases},
+		{procedure: grant.Procedure, intake: grant.Intake(r), feature: Purchases},
+		{procedure: project.Procedure, intake: project.Intake(r), feature: Purchases},
 	}
 }
 
@@ -135,7 +135,7 @@ func Features() map[procedure.Kind]string {
 // Topic returns the kinds of procedure that the overview groups under a feature: those that need it; for Elections also party.Kind.
 func Topic(feature string) (kinds []procedure.Kind) {
 	for _, e := range entries(nil) {
-		if kind := e.procedure().Kind; e.feature == feature || feature == Elections && kind == party.Kind {
+		if kind := e.procedure().Kind; e.feature == feature || (feature == Elections && kind == party.Kind) {
 			kinds = append(kinds, kind)
 		}
 	}

@@ -44,7 +44,7 @@ func (s *subject) checkThen() {
 			for _, name := range o.Then {
 				to := s.Graph.StepOfStage(name)
 				_, exists := s.Stage(name) // checkStageNames reports one that does not
-				if !exists || to != nil && (to.Optional || slices.Contains(next, to.ID)) {
+				if !exists || (to != nil && (to.Optional || slices.Contains(next, to.ID))) {
 					continue
 				}
 				if !s.excepted(otherThen, answer+">"+name) {

@@ -22,7 +22,7 @@ func ListOwnPurchases(ctx context.Context, r purchasing.Reads, buyer procedure.F
 func ReadPurchaseLimit(ctx context.Context, r purchasing.Reads, filing procedure.Filing) (int64, error) {
 	if filing.Kind == purchase.Kind {
 		kase, err := purchase.Read(ctx, r, filing.Case)
-		if err != nil || kase == nil || kase.Form.IsRenewal() && kase.Filed.State.Open() {
+		if err != nil || kase == nil || (kase.Form.IsRenewal() && kase.Filed.State.Open()) {
 			return 0, err
 		}
 	}

@@ -131,11 +131,11 @@ func (s *subject) enteredOnce() {
 func (s *subject) namedAmendments() {
 	for _, stage := range s.Amendments() {
 		a := stage.Amends
-		if !stage.EditsForm && !a.Executing && !s.excepted(waivers, stage.Name) || !stage.Optional || !stage.Binding {
+		if (!stage.EditsForm && !a.Executing && !s.excepted(waivers, stage.Name)) || !stage.Optional || !stage.Binding {
 			s.fault("the amendment %s must take the form, be optional and be binding", stage.Name)
 		}
 		for _, seat := range append(slices.Collect(maps.Values(a.Deciders)), stage.Seat) {
-			if !slices.Contains(procedure.Roles(), seat.Role) && seat.Where != procedure.AtFiler || seat.Where == procedure.AtTarget {
+			if (!slices.Contains(procedure.Roles(), seat.Role) && seat.Where != procedure.AtFiler) || seat.Where == procedure.AtTarget {
 				s.fault("the amendment %s has no decider", stage.Name)
 			}
 		}
@@ -145,7 +145,7 @@ func (s *subject) namedAmendments() {
 				s.fault("the figure %s names no decider of %s", a.Figure, stage.Name)
 			}
 		}
-		if len(a.During) == 0 && !a.Executing || a.Closed == "" {
+		if (len(a.During) == 0 && !a.Executing) || a.Closed == "" {
 			s.fault("the amendment %s does not say until when, and what to do afterwards", stage.Name)
 		}
 		lacksReason := func(o procedure.Option) bool { return o.Effect == procedure.Forward && !o.Opinion }
@@ -227,7 +227,7 @@ func (s *subject) boundedValues() {
 			continue
 		case f.Type == "string" && f.OneOf == nil && f.widget != "textarea" && (f.Format == "date" || f.widget == "date" || dayTitle.MatchString(f.Title)):
 			value = `"9999-12-31"`
-		case f.Type == "integer" && (f.widget == "money" || moneyTitle.MatchString(f.Title) && !strings.Contains(f.Title, "%")):
+		case f.Type == "integer" && (f.widget == "money" || (moneyTitle.MatchString(f.Title) && !strings.Contains(f.Title, "%"))):
 			value = "100000000001"
 		default:
 			continue

@@ -20,9 +20,9 @@ var enclosures = map[string]struct {
 	stage              procedure.Stage
 	files, ifNotPublic string
 }{
-	NoticeVote:     {Scheme, "方案全文", ""},
-	NoticeProgress: {Works, "有关材料", "具体情况和资金使用由组织者在公示栏张贴。"},
-	NoticeAccounts: {Accounts, "决算", "决算由组织者在公示栏张贴。"},
+	NoticeVote:     {stage: Scheme, files: "方案全文", ifNotPublic: ""},
+	NoticeProgress: {stage: Works, files: "有关材料", ifNotPublic: "具体情况和资金使用由组织者在公示栏张贴。"},
+	NoticeAccounts: {stage: Accounts, files: "决算", ifNotPublic: "决算由组织者在公示栏张贴。"},
 }
 
 // writeEnclosure returns the text and the files that the notice n publishes of the answer that has led to it.

@@ -20,12 +20,12 @@ func TestANoticeEnclosesOnlyWhatIsMarkedAsPublic(t *testing.T) {
 		says   string
 		facts  any
 	}{
-		"progress": {NoticeProgress, procedure.Answered{Stage: Works.Name, Answer: Disclose, Public: true}, text, polling.Enclosed{Text: text, Files: files}},
-		"accounts": {NoticeAccounts, procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true}, "决算（1 个文件）",
-			polling.Enclosed{Text: text, Files: files}},
-		"the plan without the opinion": {NoticeVote, procedure.Answered{Stage: Scheme.Name, Answer: procedure.Submit, Public: true}, "方案全文",
-			polling.Enclosed{Files: files}},
-		"not marked": {NoticeProgress, procedure.Answered{Stage: Works.Name, Answer: Disclose}, "在公示栏张贴", nil},
+		"progress": {notice: NoticeProgress, answer: procedure.Answered{Stage: Works.Name, Answer: Disclose, Public: true}, says: text, facts: polling.Enclosed{Text: text, Files: files}},
+		"accounts": {notice: NoticeAccounts, answer: procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true}, says: "决算（1 个文件）",
+			facts: polling.Enclosed{Text: text, Files: files}},
+		"the plan without the opinion": {notice: NoticeVote, answer: procedure.Answered{Stage: Scheme.Name, Answer: procedure.Submit, Public: true}, says: "方案全文",
+			facts: polling.Enclosed{Files: files}},
+		"not marked": {notice: NoticeProgress, answer: procedure.Answered{Stage: Works.Name, Answer: Disclose}, says: "在公示栏张贴", facts: nil},
 	} {
 		answered := procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", c.answer)
 		answered.Note, answered.Files = text, files

@@ -12,12 +12,12 @@ var formerNotices = []struct {
 	what  string
 	shown func(Facts) (procedure.Span, procedure.Basis)
 }{
-	{"：清册公示", NoticeRoll, Facts.RollDisplay},
-	{"：表决公告", NoticeVote, Facts.Display},
-	{"：初步统计结果", NoticeProvisional, Facts.Opinions},
-	{"：表决结果公告", NoticeResult, Facts.ResultDisplay},
-	{"：居民会议决定公告", NoticeMeeting, Facts.ResultDisplay},
-	{"：决算公告", NoticeAccounts, Facts.ResultDisplay},
+	{title: "：清册公示", what: NoticeRoll, shown: Facts.RollDisplay},
+	{title: "：表决公告", what: NoticeVote, shown: Facts.Display},
+	{title: "：初步统计结果", what: NoticeProvisional, shown: Facts.Opinions},
+	{title: "：表决结果公告", what: NoticeResult, shown: Facts.ResultDisplay},
+	{title: "：居民会议决定公告", what: NoticeMeeting, shown: Facts.ResultDisplay},
+	{title: "：决算公告", what: NoticeAccounts, shown: Facts.ResultDisplay},
 }
 
 // ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from the title,

@@ -133,10 +133,10 @@ func TestAnOwnersCommitteeIsToldHowItsNoticesAreSigned(t *testing.T) {
 		estate string
 		want   []string
 	}{
-		{procedure.OwnersCommittee, "听雨花园3号楼", []string{finding(procedure.Fine, "host", "公告和给每户的信落款「听雨花园业主委员会」。")}},
-		{procedure.OwnersCommittee, "3号楼", []string{finding(procedure.Warn, "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")}},
-		{procedure.OwnersCommittee, "", nil},
-		{procedure.CommunityDirector, "听雨花园", nil},
+		{role: procedure.OwnersCommittee, estate: "听雨花园3号楼", want: []string{finding(procedure.Fine, "host", "公告和给每户的信落款「听雨花园业主委员会」。")}},
+		{role: procedure.OwnersCommittee, estate: "3号楼", want: []string{finding(procedure.Warn, "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")}},
+		{role: procedure.OwnersCommittee, estate: "", want: nil},
+		{role: procedure.CommunityDirector, estate: "听雨花园", want: nil},
 	} {
 		form := good()
 		form.Estate = c.estate

@@ -45,7 +45,7 @@ func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 		value       int64
 		into        *int64
 	}{
-		{"petition_heads", "联名业主人数", f.PetitionHeads, &p.Signed.Heads}, {"petition_all_heads", "全体业主人数", f.PetitionAllHeads, &p.All.Heads},
+		{field: "petition_heads", name: "联名业主人数", value: f.PetitionHeads, into: &p.Signed.Heads}, {field: "petition_all_heads", name: "全体业主人数", value: f.PetitionAllHeads, into: &p.All.Heads},
 	} {
 		*n.into = n.value
 		if n.value <= 0 {
@@ -56,7 +56,7 @@ func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 		field, name, text string
 		into              *int64
 	}{
-		{"petition_area", "联名业主的专有部分面积", f.PetitionArea, &p.Signed.Area}, {"petition_all_area", "全体业主的专有部分面积", f.PetitionAllArea, &p.All.Area},
+		{field: "petition_area", name: "联名业主的专有部分面积", text: f.PetitionArea, into: &p.Signed.Area}, {field: "petition_all_area", name: "全体业主的专有部分面积", text: f.PetitionAllArea, into: &p.All.Area},
 	} {
 		if a.text == "" {
 			faults.Block("consent.petition", a.field, "业主联名提议，请填写%s。", a.name)

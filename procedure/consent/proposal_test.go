@@ -56,15 +56,15 @@ func TestCheck_Petition(t *testing.T) {
 		field  string
 		says   string
 	}{
-		"one owner short":           {func(f *Form) { f.PetitionHeads = 17 }, "petition_heads", "联名 17 人，占 90 人的 18.88%（17/90），不足 20%"},
-		"0.01 m² short":             {func(f *Form) { f.PetitionArea = "1439.99" }, "petition_area", "联名面积 1,439.99 平方米，占 7,200.00 平方米的 19.99%（1,439.99/7,200.00 平方米），不足 20%"},
-		"nobody counted":            {func(f *Form) { f.PetitionHeads = 0 }, "petition_heads", "请填写联名业主人数"},
-		"a negative number":         {func(f *Form) { f.PetitionAllHeads = -90 }, "petition_all_heads", "请填写全体业主人数，须大于零"},
-		"no area":                   {func(f *Form) { f.PetitionArea = "" }, "petition_area", "请填写联名业主的专有部分面积"},
-		"an area of three decimals": {func(f *Form) { f.PetitionArea = "1440.001" }, "petition_area", "小数多于两位"},
-		"an area with a comma":      {func(f *Form) { f.PetitionAllArea = "7,200" }, "petition_all_area", "不是数字"},
-		"an area beyond all":        {func(f *Form) { f.PetitionAllArea = "99999999999999999999" }, "petition_all_area", "面积过大"},
-		"more than there are":       {func(f *Form) { f.PetitionHeads = 91 }, "petition_heads", "联名业主的人数多于全体业主"},
+		"one owner short":           {change: func(f *Form) { f.PetitionHeads = 17 }, field: "petition_heads", says: "联名 17 人，占 90 人的 18.88%（17/90），不足 20%"},
+		"0.01 m² short":             {change: func(f *Form) { f.PetitionArea = "1439.99" }, field: "petition_area", says: "联名面积 1,439.99 平方米，占 7,200.00 平方米的 19.99%（1,439.99/7,200.00 平方米），不足 20%"},
+		"nobody counted":            {change: func(f *Form) { f.PetitionHeads = 0 }, field: "petition_heads", says: "请填写联名业主人数"},
+		"a negative number":         {change: func(f *Form) { f.PetitionAllHeads = -90 }, field: "petition_all_heads", says: "请填写全体业主人数，须大于零"},
+		"no area":                   {change: func(f *Form) { f.PetitionArea = "" }, field: "petition_area", says: "请填写联名业主的专有部分面积"},
+		"an area of three decimals": {change: func(f *Form) { f.PetitionArea = "1440.001" }, field: "petition_area", says: "小数多于两位"},
+		"an area with a comma":      {change: func(f *Form) { f.PetitionAllArea = "7,200" }, field: "petition_all_area", says: "不是数字"},
+		"an area beyond all":        {change: func(f *Form) { f.PetitionAllArea = "99999999999999999999" }, field: "petition_all_area", says: "面积过大"},
+		"more than there are":       {change: func(f *Form) { f.PetitionHeads = 91 }, field: "petition_heads", says: "联名业主的人数多于全体业主"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -113,7 +113,8 @@ func TestFacts_PinTheProposal(t *testing.T) {
 // What residents decide stands on their own law: nothing of it names the law of owners, and what the law fixes is fixed.
 func TestFacts_BasisOfResidents(t *testing.T) {
 	t.Parallel()
-	residents, owners := Facts{LegalKind: Resident, Organiser: procedure.CommunityDirector}, Facts{LegalKind: Owners278, Organiser: procedure.OwnersCommittee}
+	residents := Facts{LegalKind: Resident, Organiser: procedure.CommunityDirector}
+	owners := Facts{LegalKind: Owners278, Organiser: procedure.OwnersCommittee}
 	for _, s := range Procedure().Stages {
 		require.NotContains(t, residents.Stage(s).Basis.Text, "民法典", s.Name)
 		require.NotContains(t, residents.Stage(s).Basis.Text, "物业管理条例", s.Name)

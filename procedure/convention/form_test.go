@@ -28,19 +28,19 @@ func TestCheck(t *testing.T) {
 		form  Form
 		code  string // of the only finding
 	}{
-		"when it is filed nobody has met":  {"", met(func(f *Form) { f.Meeting, f.Held = Meeting{}, calendar.Date{} }), ""},
-		"no text":                          {"", met(func(f *Form) { f.Text = " " }), "form.required"},
-		"a title of two lines":             {"", met(func(f *Form) { f.Title = "公约\n全文" }), "form.one_line"},
-		"nobody is named to decide":        {Draft.Name, met(func(f *Form) { f.Meeting = Meeting{} }), "convention.body"},
-		"somebody is named to decide":      {Draft.Name, met(func(f *Form) { f.Meeting = Meeting{Body: Residents} }), ""},
-		"no day":                           {Assembly.Name, met(func(f *Form) { f.Held, f.Eligible = calendar.Date{}, 0 }), "convention.held"},
-		"a day to come":                    {Assembly.Name, met(func(f *Form) { f.Held, f.Eligible = today.AddDays(1), 0 }), "convention.held"},
-		"nobody could have come":           {Assembly.Name, met(func(f *Form) { f.Eligible = 0 }), "convention.eligible"},
-		"more came than could":             {Assembly.Name, met(func(f *Form) { f.Present = 1641 }), "convention.present"},
-		"more agreed than came":            {Assembly.Name, met(func(f *Form) { f.Yes = 822 }), "convention.yes"},
-		"half came":                        {Assembly.Name, met(func(f *Form) { f.Present = 820 }), "convention.quorum"},
-		"half and one of those who came":   {Assembly.Name, met(func(*Form) {}), "convention.result"},
-		"less than two thirds of the reps": {Assembly.Name, met(func(f *Form) { f.Meeting = meeting(Representatives, 60, 39, 39) }), "convention.quorum"},
+		"when it is filed nobody has met":  {stage: "", form: met(func(f *Form) { f.Meeting, f.Held = Meeting{}, calendar.Date{} }), code: ""},
+		"no text":                          {stage: "", form: met(func(f *Form) { f.Text = " " }), code: "form.required"},
+		"a title of two lines":             {stage: "", form: met(func(f *Form) { f.Title = "公约\n全文" }), code: "form.one_line"},
+		"nobody is named to decide":        {stage: Draft.Name, form: met(func(f *Form) { f.Meeting = Meeting{} }), code: "convention.body"},
+		"somebody is named to decide":      {stage: Draft.Name, form: met(func(f *Form) { f.Meeting = Meeting{Body: Residents} }), code: ""},
+		"no day":                           {stage: Assembly.Name, form: met(func(f *Form) { f.Held, f.Eligible = calendar.Date{}, 0 }), code: "convention.held"},
+		"a day to come":                    {stage: Assembly.Name, form: met(func(f *Form) { f.Held, f.Eligible = today.AddDays(1), 0 }), code: "convention.held"},
+		"nobody could have come":           {stage: Assembly.Name, form: met(func(f *Form) { f.Eligible = 0 }), code: "convention.eligible"},
+		"more came than could":             {stage: Assembly.Name, form: met(func(f *Form) { f.Present = 1641 }), code: "convention.present"},
+		"more agreed than came":            {stage: Assembly.Name, form: met(func(f *Form) { f.Yes = 822 }), code: "convention.yes"},
+		"half came":                        {stage: Assembly.Name, form: met(func(f *Form) { f.Present = 820 }), code: "convention.quorum"},
+		"half and one of those who came":   {stage: Assembly.Name, form: met(func(*Form) {}), code: "convention.result"},
+		"less than two thirds of the reps": {stage: Assembly.Name, form: met(func(f *Form) { f.Meeting = meeting(Representatives, 60, 39, 39) }), code: "convention.quorum"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -7,7 +7,8 @@ func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	var text string
 	switch what {
 	case NoticeOpinions:
-		title, text = "草案征求意见", "公约草案随本公告张贴。对草案有意见的，请在公示期内向居民委员会提出；是否采纳，定稿时说明。"
+		title = "草案征求意见"
+		text = "公约草案随本公告张贴。对草案有意见的，请在公示期内向居民委员会提出；是否采纳，定稿时说明。"
 	case NoticeMeeting:
 		title, text = f.Body.Name()+"通知", f.MeetingNoticeText()
 	case NoticeAdopted:

@@ -307,7 +307,8 @@ func assertFindings(t *testing.T, findings []procedure.Finding, want ...string) 
 		}
 		head := fmt.Sprintf("%s %s %s ", level, f.Code, cmp.Or(f.Field, "-"))
 		line := head + f.Message
-		if i := len(got); i < len(want) && strings.HasPrefix(want[i], head) && hasWords(f.Message, want[i][len(head):]) {
+		i := len(got)
+		if i < len(want) && strings.HasPrefix(want[i], head) && hasWords(f.Message, want[i][len(head):]) {
 			line = want[i]
 		}
 		got = append(got, line)

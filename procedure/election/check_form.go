@@ -92,7 +92,8 @@ func (k *checker) checkMethod() {
 		k.Block("election.seats", "chairs", "主任应选 1 人（%s第八条）", electing.LawCommittee)
 	}
 	least, most := k.figures["committee_least"], k.figures["committee_most"]
-	if all := k.form.Chairs + k.form.Vices + k.form.Members; k.form.Vices < 0 || k.form.Members < 1 || all < least || all > most {
+	all := k.form.Chairs + k.form.Vices + k.form.Members
+	if k.form.Vices < 0 || k.form.Members < 1 || all < least || all > most {
 		k.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, electing.LawCommittee)
 	}
 	k.checkMeeting(Method)

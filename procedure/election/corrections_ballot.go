@@ -56,7 +56,7 @@ func (r ballotReader) changesPaper(p procedure.Progress) bool {
 		return []any{e.Mode, e.Contests, e.Seated, slicex.Map(stations, func(s electing.Station) string { return s.Name })}
 	}
 	wasUsed := func(e procedure.StageEntry) bool { return e.Stage == Count.Name && changesAt(p, e.Form, paper) }
-	return slices.ContainsFunc(p.Entries, wasUsed) || isCounting(p) && changesAt(p, p.Form, paper)
+	return slices.ContainsFunc(p.Entries, wasUsed) || (isCounting(p) && changesAt(p, p.Form, paper))
 }
 
 // changesCount reports whether the correction changes a figure or a fact from which a standing result was computed, or one that
@@ -67,7 +67,7 @@ func (r ballotReader) changesCount(p procedure.Progress) bool {
 		return []any{e.Voters, e.Women, e.Relatives, stations}
 	}
 	s, _ := electing.Fold(p.Events) // p has folded the same events
-	return p.IsUnfinished(Witnessing.Name) && changesAt(p, p.Form, terms) ||
+	return (p.IsUnfinished(Witnessing.Name) && changesAt(p, p.Form, terms)) ||
 		slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return changesAt(p, c.Form, terms) })
 }
 

@@ -53,7 +53,7 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 	onBallot := readForm(opened.Form).People
 	for row, was := range before {
 		is := after[row]
-		if was.Name == is.Name && was.No == is.No || indexOfPerson(onBallot, was) < 0 {
+		if (was.Name == is.Name && was.No == is.No) || indexOfPerson(onBallot, was) < 0 {
 			continue
 		}
 		lines, err := i.Namesakes(ctx, number, []string{was.Name, is.Name})

@@ -27,9 +27,10 @@ func (c *testCase) state() State {
 func (c *testCase) expectFinal(field string, change edit, remedy string) {
 	c.t.Helper()
 	corrections, p, got := Intake(c).Corrections, c.progress(change), ""
-	if at := slices.IndexFunc(corrections.Finals, func(f procedure.Final) bool {
+	at := slices.IndexFunc(corrections.Finals, func(f procedure.Final) bool {
 		return slices.Contains(f.Fields, field) && (f.Once == nil || f.Once(p))
-	}); at >= 0 {
+	})
+	if at >= 0 {
 		got = corrections.Finals[at].Refusal().Error()
 	} else if err := corrections.Refuse(c.t.Context(), caseNumber, p); err != nil {
 		var refusal *procedure.Error

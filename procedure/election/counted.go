@@ -21,7 +21,7 @@ func (c *tally) winners() []string {
 
 // nextBallotHasAllCandidates reports whether the next ballot is the first, or repeats one with too low a turnout.
 func (c *tally) nextBallotHasAllCandidates() bool {
-	return c == nil || len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew
+	return c == nil || (len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew)
 }
 
 // nextContests returns the open contests for the next ballot, or nil before any count. Except in a tie-break, it adds candidates from f.

@@ -24,14 +24,14 @@ type mention struct {
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
-		all = append(all, mention{"people", f.personField(i), p.typedName(), &f.People[i].No})
+		all = append(all, mention{field: "people", row: f.personField(i), name: p.typedName(), no: &f.People[i].No})
 	}
 	for i, s := range f.Staff {
-		all = append(all, mention{"staff", rowField("staff", i), s.Name, &f.Staff[i].No})
+		all = append(all, mention{field: "staff", row: rowField("staff", i), name: s.Name, no: &f.Staff[i].No})
 	}
 	for i, p := range f.Proxies {
 		row := rowField("proxies", i)
-		all = append(all, mention{"proxies", row, p.Voter, &f.Proxies[i].VoterNo}, mention{"proxies", row, p.Agent, &f.Proxies[i].AgentNo})
+		all = append(all, mention{field: "proxies", row: row, name: p.Voter, no: &f.Proxies[i].VoterNo}, mention{field: "proxies", row: row, name: p.Agent, no: &f.Proxies[i].AgentNo})
 	}
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
 }
@@ -75,7 +75,8 @@ func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorat
 			mentions = k.reportStruckNominees(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
 		}
 	}
-	if strangers := k.assignRollNumbers(mentions, electing.IndexRoll(lines), field, voters > 0); voters > 0 && len(strangers) > 0 {
+	strangers := k.assignRollNumbers(mentions, electing.IndexRoll(lines), field, voters > 0)
+	if voters > 0 && len(strangers) > 0 {
 		k.reportNotOnRoll(field, strangers)
 	}
 	if field == "people" || field == "staff" {
@@ -103,7 +104,7 @@ func (k *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex,
 		_, remark := identity.SplitRemark(m.name)
 		lines := roll.Find(m.name, *m.no)
 		switch {
-		case *m.no == "" && remark != "" && (!imported || m.field == "staff" && len(lines) > 1):
+		case *m.no == "" && remark != "" && (!imported || (m.field == "staff" && len(lines) > 1)):
 			// The remark tells the person apart: nothing is known of a roll on paper, and staff need not be voters.
 		case len(lines) == 1:
 			*m.no = lines[0].No
@@ -158,7 +159,7 @@ func (k *checker) reportNotOnRoll(field string, strangers []mention) {
 // franchise returns a form's rules for who may vote, with its proxies and nominees; zero for a by-election without its own roll.
 func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := i.parse(raw)
-	if err != nil || f.Partial && !f.HasOwnRoll(figures) {
+	if err != nil || (f.Partial && !f.HasOwnRoll(figures)) {
 		return electing.Franchise{}, err
 	}
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)

@@ -56,7 +56,7 @@ func TestEveryElectionDay(t *testing.T) {
 		require.NoError(t, err)
 		require.Empty(t, broken(p, cal), "%s", d)
 		for _, s := range p.Steps {
-			require.False(t, !s.Latest.IsZero() && s.Day.After(s.Latest) || s.Day.Before(s.Earliest), "%s %s: %s is not in %s…%s", d, s.Key, s.Day, s.Earliest, s.Latest)
+			require.False(t, (!s.Latest.IsZero() && s.Day.After(s.Latest)) || s.Day.Before(s.Earliest), "%s %s: %s is not in %s…%s", d, s.Key, s.Day, s.Earliest, s.Latest)
 		}
 	}
 }

@@ -62,7 +62,8 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 	if !p.Differences.Has(ObjectionsByTask) {
 		objections = objections.When("有申诉或者更正的", nil)
 	}
-	place, proxies := graph.Step(Place).When("有变化或者改期的", nil), graph.Step(Proxies).When("又有人委托的", withProxies)
+	place := graph.Step(Place).When("有变化或者改期的", nil)
+	proxies := graph.Step(Proxies).When("又有人委托的", withProxies)
 	if p.Differences.Has(ArrangementsByTask) {
 		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("居民代表选举的除外", withProxies)
 	}

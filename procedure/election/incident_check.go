@@ -65,7 +65,8 @@ func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Fil
 			check.Derived[field] = nil
 		}
 	}
-	if held := k.stationsInState(electing.BoxSuspended); who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
+	held := k.stationsInState(electing.BoxSuspended)
+	if who.Stage == PollRuling.Name && len(held) == 1 && len(p.Boxes) == 0 {
 		check.Proposed = map[string]any{"boxes": held}
 	}
 	return check, err
@@ -229,7 +230,8 @@ func (k *incidentChecker) checkPollTime() {
 	case k.PollDay == k.today() && k.decision.Measure == electing.Repoll:
 		k.Warn(codeBoxDay, "poll_day", "当天就重新投票，选民可能来不及知道：请确认能够逐人通知，投票的时间也够用")
 	}
-	if usual, timed := electing.ClosingTime(k.Hours, k.poll.Day); readable && timed && k.PollDay == k.poll.Day && closes.Before(usual) {
+	usual, timed := electing.ClosingTime(k.Hours, k.poll.Day)
+	if readable && timed && k.PollDay == k.poll.Day && closes.Before(usual) {
 		k.Warn(codeBoxDay, "poll_hours", "比原来公布的投票时间（%s）结束得早：按原来的时间来投票的选民会错过", k.Hours)
 	}
 }
@@ -237,7 +239,7 @@ func (k *incidentChecker) checkPollTime() {
 // checkRevocation blocks revoking the decision to repeat a poll once that poll has begun or a later decision concerns the box.
 func (k *incidentChecker) checkRevocation() {
 	for _, b := range k.boxes {
-		begun := b.Used() || !k.today().Before(b.Day) && b.Decided != k.today()
+		begun := b.Used() || (!k.today().Before(b.Day) && b.Decided != k.today())
 		if b.State == electing.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
 			k.Block(codeBox, "boxes", "%s的重新投票已经开始，不能撤销。这次投票也有问题的，请办理「%s」或者「%s」", b.Name, VoidBox.Title, Repoll.Title)
 		}

@@ -56,7 +56,7 @@ func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.File
 		return nil, nil
 	}
 	k, err := p.validateDecision(ctx, r, who, now)
-	if err != nil || len(k.boxes) == 0 && who.Stage != AddStation.Name {
+	if err != nil || (len(k.boxes) == 0 && who.Stage != AddStation.Name) {
 		return nil, err
 	}
 	decider := k.stage

@@ -19,7 +19,10 @@ const SameDay int64 = 1
 
 // newLeaveStage makes s an amendment that records a withdrawal or death. It is allowed in the stages during; closed is the refusal's text.
 func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
-	s.Segment, s.Undated, s.Seat, s.RecusalRule = "投票", "有人退出或者去世才办理", organisers, candidatesRecuse
+	s.Segment = "投票"
+	s.Undated = "有人退出或者去世才办理"
+	s.Seat = organisers
+	s.RecusalRule = candidatesRecuse
 	s.EditsForm, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
 	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
 	s.Amends = &procedure.Amendment{During: during, Closed: closed, Figure: "leave_decider",
@@ -55,7 +58,8 @@ func (k *checker) recordLeavers(h *history) {
 		withdrew = union(withdrew, except(h.offList, k.form.Died)...)
 	}
 	k.setLeavers(withdrew)
-	if fresh := except(k.form.Withdrawn, h.withdrawn); len(fresh) > 0 && (k.stage == EarlyLeave.Name || k.stage == LateLeave.Name) {
+	fresh := except(k.form.Withdrawn, h.withdrawn)
+	if len(fresh) > 0 && (k.stage == EarlyLeave.Name || k.stage == LateLeave.Name) {
 		k.derive("retired", union(k.form.Retired, fresh...))
 	}
 	if k.stage == LateLeave.Name {
@@ -118,7 +122,7 @@ func (k *checker) promoteReserves(h *history) {
 		next := k.reserves(h, c.Office)
 		for missing := c.Seats + 1 - int64(len(c.Candidates)); missing > 0 && len(next) > 0; missing, next = missing-1, next[1:] {
 			votes, ranked := k.form.rankOf(next[0])
-			if !ranked || int64(len(next)) > missing && k.form.compareRanks(next[0], next[missing]) == 0 {
+			if !ranked || (int64(len(next)) > missing && k.form.compareRanks(next[0], next[missing]) == 0) {
 				break
 			}
 			k.setPeople(append(slices.Clone(k.form.entered), next[0]))

@@ -54,7 +54,8 @@ func TestAddMobileVoters_NeedsAMobileBox(t *testing.T) {
 		isRefused, locksAdded bool
 	}{{0, 0, true, true}, {1, 0, false, true}, {0, 1, false, false}} {
 		c.form = c.edited(func(f *Form) {
-			f.Stations, f.Added = []Station{{Name: "一站", Mobile: tc.announced}}, []Station{{Name: "二站", Mobile: tc.added}}
+			f.Stations = []Station{{Name: "一站", Mobile: tc.announced}}
+			f.Added = []Station{{Name: "二站", Mobile: tc.added}}
 		})
 		refused, err := Intake(c).RefusedAnswers(t.Context(), caseNumber, AddMobileVoters.Name, c.now)
 		require.NoError(t, err)

@@ -170,7 +170,8 @@ func (k *checker) checkNewElectionLimit(h *history) {
 		return
 	}
 	report := k.Warn
-	if _, tooSoon, err := k.listShortenedPeriods(h, last); last.After(k.today) && (field == "next" || err == nil && len(tooSoon) == 0) {
+	_, tooSoon, err := k.listShortenedPeriods(h, last)
+	if last.After(k.today) && (field == "next" || (err == nil && len(tooSoon) == 0)) {
 		report = k.Block
 	}
 	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), k.sources.Cite("new_election"))

@@ -62,7 +62,7 @@ func (f Form) postingNote(n procedure.Posted, s State, before []procedure.Event)
 	facts := Facts{Partial: f.Partial, Version: f.Version, Proxies: len(f.Proxies)}
 	stages := facts.stagesPublishedBy(last.Stage, last.Answer)
 	followsAnswer := slices.ContainsFunc(facts.noticeTemplates(), func(t noticeTemplate) bool {
-		return t.What == n.What && (slices.Contains(stages, t.After) || t.After == Registered && last.Stage == Roll.Name)
+		return t.What == n.What && (slices.Contains(stages, t.After) || (t.After == Registered && last.Stage == Roll.Name))
 	})
 	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected })
 	if last.Happened == nil || !followsAnswer || followsCorrection {

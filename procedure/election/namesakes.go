@@ -43,7 +43,8 @@ func (f Form) namesakeNote() string {
 
 // staffName returns a staff member's name, with the roll number if the name could be taken for a candidate or another voter.
 func (f Form) staffName(name, no string) string {
-	if numbered := electing.WithRollNumber(name, no); slices.Contains(f.Namesakes, numbered) || f.hasNomineeNamed(name) {
+	numbered := electing.WithRollNumber(name, no)
+	if slices.Contains(f.Namesakes, numbered) || f.hasNomineeNamed(name) {
 		return numbered
 	}
 	return name

@@ -20,7 +20,8 @@ func (k *checker) restoreReserveOrWriteIn(h *history, name string) {
 	deriveList(k, "retired", k.form.Retired)
 	k.setLeavers(except(k.form.Withdrawn, union(k.form.Died, name)))
 	then := "可以按得票成为候选人"
-	if at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.isAmong(names) }); at >= 0 && !h.decided && indexOfPerson(k.form.People, h.vetted[at]) < 0 {
+	at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.isAmong(names) })
+	if at >= 0 && !h.decided && indexOfPerson(k.form.People, h.vetted[at]) < 0 {
 		reserve := h.vetted[at]
 		behind := slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
 			_, ranked := k.form.rankOf(p)

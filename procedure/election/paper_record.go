@@ -51,7 +51,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	} else {
 		r.ProxyList = s.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
 		isRepublished := !r.Arranged.Known() && s.HasEntered(Place.Name) // the day has moved
-		if isRepublished || !f.Has(ArrangementsByTask) && len(f.Proxies) == 0 {
+		if isRepublished || (!f.Has(ArrangementsByTask) && len(f.Proxies) == 0) {
 			r.ProxyList = r.Arranged
 		}
 	}

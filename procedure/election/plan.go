@@ -48,7 +48,7 @@ type (
 // It returns an error for an invalid day, for a chosen day of an unknown or computed milestone, and for a missing
 // figure.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
-	if !isPlannable(d.Day) || !d.RollFor.IsZero() && !isPlannable(d.RollFor) {
+	if !isPlannable(d.Day) || (!d.RollFor.IsZero() && !isPlannable(d.RollFor)) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, Findings: procedure.Findings{}}
@@ -58,7 +58,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 		k.at[r.key] = i
 	}
 	for key, day := range d.Chosen {
-		if i, known := k.at[key]; known && !k.rows[i].isChoosable() || !known && key != RollAgain || !isPlannable(day) {
+		if i, known := k.at[key]; (known && !k.rows[i].isChoosable()) || (!known && key != RollAgain) || !isPlannable(day) {
 			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
 	}

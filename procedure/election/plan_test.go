@@ -59,20 +59,20 @@ func TestCalendars(t *testing.T) {
 	t.Parallel()
 	type line struct{ key, autumn, spring string }
 	days := []line{
-		{"programme", "2026-09-23", "2027-01-20"}, {"audit", "2026-10-08", "2027-02-02"}, {"meeting_notice", "2026-09-30", "2027-01-22"},
-		{"committee", "2026-10-13", "2027-02-03"}, {"method", "2026-10-16", "2027-02-04"},
-		{"registration_from", "2026-10-18", "2027-02-14"}, {"registration_to", "2026-10-27", "2027-02-23"},
-		{"roll", "2026-10-28", "2027-02-24"}, {"objection", "2026-11-02", "2027-03-01"}, {"decision", "2026-11-05", "2027-03-04"},
-		{"nomination_from", "2026-10-29", "2027-02-25"}, {"nomination_to", "2026-11-01", "2027-02-28"},
-		{"vetting", "2026-11-06", "2027-03-05"}, {"nominees", "2026-11-06", "2027-03-05"}, {"preselection", "2026-11-13", "2027-03-12"},
-		{"final", "2026-11-16", "2027-03-15"}, {"place", "2026-11-17", "2027-03-16"}, {"proxies", "2026-11-19", "2027-03-18"},
-		{"candidates_meeting", "2026-11-20", "2027-03-19"}, {"vote", "2026-11-22", "2027-03-21"},
-		{"second_ballot", "2026-12-02", "2027-03-31"}, {"handover", "2026-12-02", "2027-03-31"}, {"leaders", "2026-12-07", "2027-04-06"},
+		{key: "programme", autumn: "2026-09-23", spring: "2027-01-20"}, {key: "audit", autumn: "2026-10-08", spring: "2027-02-02"}, {key: "meeting_notice", autumn: "2026-09-30", spring: "2027-01-22"},
+		{key: "committee", autumn: "2026-10-13", spring: "2027-02-03"}, {key: "method", autumn: "2026-10-16", spring: "2027-02-04"},
+		{key: "registration_from", autumn: "2026-10-18", spring: "2027-02-14"}, {key: "registration_to", autumn: "2026-10-27", spring: "2027-02-23"},
+		{key: "roll", autumn: "2026-10-28", spring: "2027-02-24"}, {key: "objection", autumn: "2026-11-02", spring: "2027-03-01"}, {key: "decision", autumn: "2026-11-05", spring: "2027-03-04"},
+		{key: "nomination_from", autumn: "2026-10-29", spring: "2027-02-25"}, {key: "nomination_to", autumn: "2026-11-01", spring: "2027-02-28"},
+		{key: "vetting", autumn: "2026-11-06", spring: "2027-03-05"}, {key: "nominees", autumn: "2026-11-06", spring: "2027-03-05"}, {key: "preselection", autumn: "2026-11-13", spring: "2027-03-12"},
+		{key: "final", autumn: "2026-11-16", spring: "2027-03-15"}, {key: "place", autumn: "2026-11-17", spring: "2027-03-16"}, {key: "proxies", autumn: "2026-11-19", spring: "2027-03-18"},
+		{key: "candidates_meeting", autumn: "2026-11-20", spring: "2027-03-19"}, {key: "vote", autumn: "2026-11-22", spring: "2027-03-21"},
+		{key: "second_ballot", autumn: "2026-12-02", spring: "2027-03-31"}, {key: "handover", autumn: "2026-12-02", spring: "2027-03-31"}, {key: "leaders", autumn: "2026-12-07", spring: "2027-04-06"},
 	}
 	limits := []line{
-		{"meeting_notice", "2026-10-03", "2027-01-24"}, {"roll", "2026-11-02", "2027-03-01"}, {"nominees", "2026-11-07", "2027-03-06"},
-		{"final", "2026-11-17", "2027-03-16"}, {"place", "2026-11-17", "2027-03-16"}, {"proxies", "2026-11-21", "2027-03-20"},
-		{"second_ballot", "2026-12-02", "2027-03-31"},
+		{key: "meeting_notice", autumn: "2026-10-03", spring: "2027-01-24"}, {key: "roll", autumn: "2026-11-02", spring: "2027-03-01"}, {key: "nominees", autumn: "2026-11-07", spring: "2027-03-06"},
+		{key: "final", autumn: "2026-11-17", spring: "2027-03-16"}, {key: "place", autumn: "2026-11-17", spring: "2027-03-16"}, {key: "proxies", autumn: "2026-11-21", spring: "2027-03-20"},
+		{key: "second_ballot", autumn: "2026-12-02", spring: "2027-03-31"},
 	}
 	autumn, spring := plan(t, Draft{Day: day(t, "2026-11-22")}), plan(t, Draft{Day: day(t, "2027-03-21")})
 	require.Len(t, autumn.Steps, len(days))
@@ -117,23 +117,23 @@ func TestFindings(t *testing.T) {
 		key, last, beyond string
 		finding, says     string
 	}{
-		"roll":           {"roll", "2026-11-02", "2026-11-03", "block election.late roll", "城市居民委员会组织法（2025年修订）第十七条"},
-		"nominees":       {"nominees", "2026-11-07", "2026-11-08", "block election.late nominees", "四川省城市居民委员会选举条例第二十一条"},
-		"final":          {"final", "2026-11-17", "2026-11-18", "block election.late final", "四川省城市居民委员会选举条例第二十二条"},
-		"place":          {"place", "2026-11-17", "2026-11-18", "block election.late place", "四川省城市居民委员会选举条例第二十五条"},
-		"proxies":        {"proxies", "2026-11-21", "2026-11-22", "block election.late proxies", "四川省城市居民委员会选举条例第二十八条"},
-		"meeting":        {"candidates_meeting", "2026-11-21", "2026-11-22", "block election.order candidates_meeting", "城市居民委员会组织法（2025年修订）第十八条"},
-		"second ballot":  {"second_ballot", "2026-12-02", "2026-12-03", "block election.late second_ballot", "四川省城市居民委员会选举条例第三十五条"},
-		"handover":       {"handover", "2026-12-02", "2026-12-03", "block election.late handover", "城市居民委员会组织法（2025年修订）第二十五条"},
-		"leaders":        {"leaders", "2026-12-07", "2026-12-08", "block election.late leaders", "四川省城市居民委员会选举条例第三十八条"},
-		"meeting notice": {"meeting_notice", "2026-10-03", "2026-10-04", "warn election.late meeting_notice", "城市居民委员会组织法（2025年修订）第二十六条"},
-		"audit":          {"audit", "2026-10-12", "2026-10-13", "block election.order audit", "四川省城市居民委员会选举条例第十一条"},
-		"method":         {"method", "2026-10-17", "2026-10-18", "block election.order method", "四川省城市居民委员会选举条例第十三条"},
-		"preselection":   {"preselection", "2026-11-15", "2026-11-16", "block election.order preselection", "四川省城市居民委员会选举条例第二十二条"},
-		"vetting":        {"vetting", "2026-11-06", "2026-11-07", "warn election.order vetting", "公布被提名人名单"},
-		"nomination":     {"nomination_to", "2026-11-05", "2026-11-06", "warn election.order nomination_to", "资格审查结束"},
-		"after the vote": {"vetting", "2026-11-06", "2026-11-22", "block election.order vetting", "选举日以前"},
-		"off a day off":  {"programme", "2026-09-24", "2026-09-25", "warn election.day_off programme", "中秋节放假"},
+		"roll":           {key: "roll", last: "2026-11-02", beyond: "2026-11-03", finding: "block election.late roll", says: "城市居民委员会组织法（2025年修订）第十七条"},
+		"nominees":       {key: "nominees", last: "2026-11-07", beyond: "2026-11-08", finding: "block election.late nominees", says: "四川省城市居民委员会选举条例第二十一条"},
+		"final":          {key: "final", last: "2026-11-17", beyond: "2026-11-18", finding: "block election.late final", says: "四川省城市居民委员会选举条例第二十二条"},
+		"place":          {key: "place", last: "2026-11-17", beyond: "2026-11-18", finding: "block election.late place", says: "四川省城市居民委员会选举条例第二十五条"},
+		"proxies":        {key: "proxies", last: "2026-11-21", beyond: "2026-11-22", finding: "block election.late proxies", says: "四川省城市居民委员会选举条例第二十八条"},
+		"meeting":        {key: "candidates_meeting", last: "2026-11-21", beyond: "2026-11-22", finding: "block election.order candidates_meeting", says: "城市居民委员会组织法（2025年修订）第十八条"},
+		"second ballot":  {key: "second_ballot", last: "2026-12-02", beyond: "2026-12-03", finding: "block election.late second_ballot", says: "四川省城市居民委员会选举条例第三十五条"},
+		"handover":       {key: "handover", last: "2026-12-02", beyond: "2026-12-03", finding: "block election.late handover", says: "城市居民委员会组织法（2025年修订）第二十五条"},
+		"leaders":        {key: "leaders", last: "2026-12-07", beyond: "2026-12-08", finding: "block election.late leaders", says: "四川省城市居民委员会选举条例第三十八条"},
+		"meeting notice": {key: "meeting_notice", last: "2026-10-03", beyond: "2026-10-04", finding: "warn election.late meeting_notice", says: "城市居民委员会组织法（2025年修订）第二十六条"},
+		"audit":          {key: "audit", last: "2026-10-12", beyond: "2026-10-13", finding: "block election.order audit", says: "四川省城市居民委员会选举条例第十一条"},
+		"method":         {key: "method", last: "2026-10-17", beyond: "2026-10-18", finding: "block election.order method", says: "四川省城市居民委员会选举条例第十三条"},
+		"preselection":   {key: "preselection", last: "2026-11-15", beyond: "2026-11-16", finding: "block election.order preselection", says: "四川省城市居民委员会选举条例第二十二条"},
+		"vetting":        {key: "vetting", last: "2026-11-06", beyond: "2026-11-07", finding: "warn election.order vetting", says: "公布被提名人名单"},
+		"nomination":     {key: "nomination_to", last: "2026-11-05", beyond: "2026-11-06", finding: "warn election.order nomination_to", says: "资格审查结束"},
+		"after the vote": {key: "vetting", last: "2026-11-06", beyond: "2026-11-22", finding: "block election.order vetting", says: "选举日以前"},
+		"off a day off":  {key: "programme", last: "2026-09-24", beyond: "2026-09-25", finding: "warn election.day_off programme", says: "中秋节放假"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -286,11 +286,11 @@ func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
 		isRunning          bool
 		want               []string
 	}{
-		"a draft chooses today, too late":  {"2026-11-03", rollKey, "2026-11-03", false, []string{"block election.late roll 最迟11月2日"}},
-		"a case acts today, too late":      {"2026-11-03", rollKey, "2026-11-03", true, []string{"block election.passed roll 最迟11月2日"}},
-		"a case has acted too late":        {"2026-11-04", rollKey, "2026-11-03", true, []string{"block election.late roll 最迟11月2日"}},
-		"a day without a limit has passed": {"2026-11-04", Method.Name, "", false, []string{"warn election.passed method 尽快办理"}},
-		"a period has ended":               {"2026-11-04", "objection", "", false, nil},
+		"a draft chooses today, too late":  {today: "2026-11-03", key: rollKey, chosen: "2026-11-03", want: []string{"block election.late roll 最迟11月2日"}},
+		"a case acts today, too late":      {today: "2026-11-03", key: rollKey, chosen: "2026-11-03", isRunning: true, want: []string{"block election.passed roll 最迟11月2日"}},
+		"a case has acted too late":        {today: "2026-11-04", key: rollKey, chosen: "2026-11-03", isRunning: true, want: []string{"block election.late roll 最迟11月2日"}},
+		"a day without a limit has passed": {today: "2026-11-04", key: Method.Name, want: []string{"warn election.passed method 尽快办理"}},
+		"a period has ended":               {today: "2026-11-04", key: "objection"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -152,7 +152,9 @@ func (k *planner) planForward(i int) {
 // assignDay fills in milestone i, with the day that the draft has chosen for it or else with day.
 func (k *planner) assignDay(i int, day calendar.Date) {
 	r, s := k.rows[i], &k.milestones[i]
-	s.Key, s.Title, s.Day = r.key, r.title, day
+	s.Key = r.key
+	s.Title = r.title
+	s.Day = day
 	if chosen, ok := k.draft.Chosen[r.key]; ok {
 		s.Day, s.Chosen = chosen, true
 	}
@@ -167,7 +169,7 @@ func (k *planner) assignDay(i int, day calendar.Date) {
 func earliestOf(days ...calendar.Date) calendar.Date {
 	first := calendar.Date{}
 	for _, d := range days {
-		if first.IsZero() || !d.IsZero() && d.Before(first) {
+		if first.IsZero() || (!d.IsZero() && d.Before(first)) {
 			first = d
 		}
 	}

@@ -88,7 +88,7 @@ func (k *checker) applyPreselection(h *history) {
 		}
 	}
 	k.propose("pre_votes", rows)
-	if len(f.PreVotes) == 0 || slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.needsPreselection(k.figures) {
+	if len(f.PreVotes) == 0 || (slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.needsPreselection(k.figures)) {
 		k.checkListWithoutVotes(crowded)
 		return
 	}
@@ -147,7 +147,8 @@ func (k *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
 		k.derive(field, nil)
 	}
-	if k.unsettled = k.form.needsPreselection(k.figures) || !k.form.Has(PreselectionWithoutVotes) && !k.past && len(crowded) > 0; k.unsettled {
+	k.unsettled = k.form.needsPreselection(k.figures) || (!k.form.Has(PreselectionWithoutVotes) && !k.past && len(crowded) > 0)
+	if k.unsettled {
 		k.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
 		return
 	}
@@ -220,7 +221,7 @@ func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	for _, v := range ranked {
 		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() && v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
 		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
-		if v.Again > 0 && !voted || v.Last > 0 && !isTiedAgain {
+		if (v.Again > 0 && !voted) || (v.Last > 0 && !isTiedAgain) {
 			k.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
 			return false
 		}
@@ -255,7 +256,7 @@ func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	for _, round := range []struct {
 		title       string
 		marks, open int64
-	}{{"再次投票", again, openAgain}, {"第三次投票", third, openThird}} {
+	}{{title: "再次投票", marks: again, open: openAgain}, {title: "第三次投票", marks: third, open: openThird}} {
 		enough, least := rules.Election{Mode: k.form.Mode, Voters: k.form.Voters}.Quorate(round.marks)
 		switch most := round.open * k.form.Voters; {
 		case round.marks > most:

@@ -49,7 +49,10 @@ func (p progress) afterStage(milestone reachedMilestone) (progress, error) {
 // recordStage records that a stage has ended, and fixes the periods that it announces.
 // A moved election day removes the days of the milestones that must be repeated.
 func (p *progress) recordStage(milestone reachedMilestone) error {
-	chosen, stage, on, day := p.draft.Chosen, milestone.stage, milestone.on, milestone.electionDay
+	chosen := p.draft.Chosen
+	stage := milestone.stage
+	on := milestone.on
+	day := milestone.electionDay
 	switch stage {
 	case Method.Name:
 		chosen[stage] = on
@@ -232,7 +235,7 @@ func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
 	_, published := h.progress.draft.Chosen[rollKey]
 	_, republished := h.progress.draft.Chosen[RollAgain]
 	decision, _ := plan.Step(Objections.Name)
-	isSettled := h.heard || today.After(decision.Day) && !h.IsUnfinished(Objections.Name)
+	isSettled := h.heard || (today.After(decision.Day) && !h.IsUnfinished(Objections.Name))
 	for i, s := range plan.Steps {
 		switch {
 		case s.Key == Nominees.Name && !f.Has(NomineesByTask):

@@ -67,7 +67,7 @@ func (s *State) noteRemovals(a procedure.TaskAnswer, form Form) {
 		gone = append(gone, Person{Name: name}) // a reserve or a write-in
 	}
 	for _, p := range gone {
-		s.removals = append(s.removals, removal{p, s.findGround(a.Stage, form, p), a.Title, calendar.DateOf(a.At)})
+		s.removals = append(s.removals, removal{Person: p, ground: s.findGround(a.Stage, form, p), step: a.Title, on: calendar.DateOf(a.At)})
 	}
 }
 
@@ -113,7 +113,7 @@ func (s *State) isFoundEligible(p Person) bool {
 // checkNobodyDropped blocks a list that lacks a vetted person without a ground. A nominee who is not vetted yet may have been entered by
 // mistake, so that only raises a doubt for the street.
 func (k *checker) checkNobodyDropped(ctx context.Context, r Records, h *history) error {
-	isUnpublished := k.stage == Nomination.Name || k.stage == Renomination.Name && h.nominating == Final.Name
+	isUnpublished := k.stage == Nomination.Name || (k.stage == Renomination.Name && h.nominating == Final.Name)
 	isReturned := h.sentBack && isUnpublished // the street has asked to have people replaced
 	crowded := k.form.withPeople(h.standing).preselectionContests(k.figures)
 	dropped := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
@@ -200,7 +200,7 @@ func listCorrectedAway(events []procedure.Event) (all []removal) {
 		before, after := readForm(procedure.FormBefore(events, e.Seq)).People, readForm(e.Fields).People
 		for _, p := range before {
 			if len(after) < len(before) && indexOfPerson(after, p) < 0 {
-				all = append(all, removal{p, removedByCorrection, "更正", calendar.DateOf(e.At)})
+				all = append(all, removal{Person: p, ground: removedByCorrection, step: "更正", on: calendar.DateOf(e.At)})
 			}
 		}
 	}

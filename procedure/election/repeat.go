@@ -206,8 +206,13 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f.inheritVersion(old)
 	f.Term, f.Chooser = old.Term, old.Chooser
 	if g.From != electing.FromCommittee {
-		f.Organisers, f.Reserves, f.Representatives, f.Women = old.Organisers, old.Reserves, old.Representatives, old.Women
-		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
+		f.Organisers = old.Organisers
+		f.Reserves = old.Reserves
+		f.Representatives = old.Representatives
+		f.Women = old.Women
+		f.Chairs = old.Chairs
+		f.Vices = old.Vices
+		f.Members = old.Members
 		if err := f.CopyFromVoidElection(ctx, i, *g); err != nil {
 			return nil, err
 		}

@@ -18,7 +18,8 @@ import (
 func (h Heading) ReopeningNotice(ballot int, ordered, used bool) procedure.Posted {
 	subject, text := "计票单更正公告", fmt.Sprintf("第 %d 次投票的计票单退回更正，由两人重新录入，", ballot)
 	if ordered {
-		subject, text = "重新清点公告", fmt.Sprintf("按申诉的处理要求，第 %d 次投票的选票重新清点，计票单由两人重新录入，", ballot)
+		subject = "重新清点公告"
+		text = fmt.Sprintf("按申诉的处理要求，第 %d 次投票的选票重新清点，计票单由两人重新录入，", ballot)
 	}
 	text += "经监票人确认以后重新公布结果。已经公布而还没有开始的再次投票暂不举行，仍然需要的另行公告。"
 	if used {
@@ -62,7 +63,8 @@ func resultChanges(s electing.State) blocks.Body {
 		return nil
 	}
 	var body blocks.Body
-	if replaced := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot == last.Ballot }); replaced != nil {
+	replaced := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot == last.Ballot })
+	if replaced != nil {
 		note := fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", last.Ballot)
 		switch {
 		case last.Reopening.Ordered:

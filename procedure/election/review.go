@@ -65,10 +65,10 @@ func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 // milestones that remain. It does nothing without an election day, or at Proxies with an empty list.
 func (k *checker) checkRemainingDays(h *history) error {
 	stage := k.stage
-	if k.form.Day.IsZero() || stage == Proxies.Name && len(k.form.Proxies) == 0 { // the period protects a list; without one, the poll can be held
+	if k.form.Day.IsZero() || (stage == Proxies.Name && len(k.form.Proxies) == 0) { // the period protects a list; without one, the poll can be held
 		return nil
 	}
-	p, err := h.progress.afterStage(reachedMilestone{stage, k.today, k.form.Day, k.typedOn})
+	p, err := h.progress.afterStage(reachedMilestone{stage: stage, on: k.today, electionDay: k.form.Day, typedOn: k.typedOn})
 	if err != nil {
 		return err
 	}
@@ -79,7 +79,7 @@ func (k *checker) checkRemainingDays(h *history) error {
 	}
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // a milestone that was already reached cannot be corrected
 		s, _ := plan.Step(found.Field)
-		return s.Chosen && found.Code != codePassed || h.isInherited(found.Field)
+		return (s.Chosen && found.Code != codePassed) || h.isInherited(found.Field)
 	})
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key

@@ -18,15 +18,19 @@ type Shared struct {
 
 // NewPartial returns the Shared part of the by-election's intake. parse decodes a by-election's form.
 func NewPartial(r electing.Reads, parse func([]byte) (Form, error)) Shared {
-	return Shared{r, parse, true}
+	return Shared{Reads: r, parse: parse, partial: true}
 }
 
-func newIntake(r electing.Reads) intake { return intake{Shared{r, Parse, false}} }
+func newIntake(r electing.Reads) intake {
+	return intake{Shared{Reads: r, parse: Parse, partial: false}}
+}
 
 // Hooks returns the functions with which the elections feature reads the form, state and rules of an election.
 func Hooks(r electing.Reads) electing.Hooks {
 	hooks := newIntake(r).Hooks()
-	hooks.Reported, hooks.Meetings, hooks.TermRules = reportFigures, listMeetings, loadTermOfOfficeRules
+	hooks.Reported = reportFigures
+	hooks.Meetings = listMeetings
+	hooks.TermRules = loadTermOfOfficeRules
 	return hooks
 }
 
@@ -66,7 +70,7 @@ func (i Shared) listRefusedAnswers(ctx context.Context, number, stage string, no
 // planDays returns the schedule of a running case. It is empty for a by-election that has no day yet.
 func (i Shared) planDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := i.parse(in.Form)
-	if err != nil || f.Day.IsZero() && in.Other.IsZero() {
+	if err != nil || (f.Day.IsZero() && in.Other.IsZero()) {
 		return procedure.DayPlan{Steps: []procedure.DayStep{}, Findings: []procedure.Finding{}}, err
 	}
 	return f.PlanFrom(in.Calendar, in.Events, in.Other, in.Today)

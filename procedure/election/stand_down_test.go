@@ -29,14 +29,14 @@ func TestStandDown(t *testing.T) {
 		people    []Person
 		codes     []string
 	}{
-		"too few would be left":       {[]string{"甲"}, candidates("甲", "乙", "丙", "丁"), []string{rules.CodeElection}},
-		"the next steps in":           {[]string{"甲"}, candidates("甲", "乙", "丙", "丁", "戊"), []string{"election.successor"}}, // a warning
-		"nobody has withdrawn":        {nil, candidates("甲", "乙", "丙", "丁"), []string{"election.count"}},
-		"somebody who does not stand": {[]string{"戊"}, candidates("甲", "乙", "丙", "丁"), []string{"election.withdrawn"}},
-		"left out in silence":         {[]string{"甲"}, candidates("甲", "丙", "丁", "戊"), []string{"election.withdrawn", "election.successor", rules.CodeElection}},
-		"a stranger steps in":         {[]string{"甲"}, candidates("甲", "乙", "丙", "丁", "外人"), []string{"election.successor"}},
-		"nobody is left to step in":   {[]string{"甲", "戊"}, candidates("甲", "乙", "丙", "丁"), []string{"election.renomination"}}, // a warning
-		"two for one":                 {[]string{"甲"}, candidates("甲", "乙", "丙", "丁", "戊", "外人"), []string{"election.successor", "election.successor"}},
+		"too few would be left":       {withdrawn: []string{"甲"}, people: candidates("甲", "乙", "丙", "丁"), codes: []string{rules.CodeElection}},
+		"the next steps in":           {withdrawn: []string{"甲"}, people: candidates("甲", "乙", "丙", "丁", "戊"), codes: []string{"election.successor"}}, // a warning
+		"nobody has withdrawn":        {withdrawn: nil, people: candidates("甲", "乙", "丙", "丁"), codes: []string{"election.count"}},
+		"somebody who does not stand": {withdrawn: []string{"戊"}, people: candidates("甲", "乙", "丙", "丁"), codes: []string{"election.withdrawn"}},
+		"left out in silence":         {withdrawn: []string{"甲"}, people: candidates("甲", "丙", "丁", "戊"), codes: []string{"election.withdrawn", "election.successor", rules.CodeElection}},
+		"a stranger steps in":         {withdrawn: []string{"甲"}, people: candidates("甲", "乙", "丙", "丁", "外人"), codes: []string{"election.successor"}},
+		"nobody is left to step in":   {withdrawn: []string{"甲", "戊"}, people: candidates("甲", "乙", "丙", "丁"), codes: []string{"election.renomination"}}, // a warning
+		"two for one":                 {withdrawn: []string{"甲"}, people: candidates("甲", "乙", "丙", "丁", "戊", "外人"), codes: []string{"election.successor", "election.successor"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -164,7 +164,9 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.noteRemovals(a, form)
 	switch a.Stage {
 	case Roll.Name, SchemeStage:
-		s.roll, s.corrected, s.heard = form, false, false
+		s.roll = form
+		s.corrected = false
+		s.heard = false
 		if a.Stage == Roll.Name || !form.HasOwnRoll(s.Pinned.Figures) {
 			s.rollSizes = append(slices.Clone(s.rollSizes), form.Voters)
 		}
@@ -189,7 +191,7 @@ func (s *State) applyEntry(stage string) {
 	if stage != Count.Name {
 		return
 	}
-	if s.called || len(s.Counts) == 0 && !s.counting {
+	if s.called || (len(s.Counts) == 0 && !s.counting) {
 		s.revocable = nil
 	}
 	s.counting = true

@@ -108,7 +108,9 @@ func (c *candidateChanges) beginAnswer(a procedure.TaskAnswer) {
 	c.leftBefore, c.leftWith = union(c.leftBefore, c.leftWith...), nil
 	c.reinstated, c.reinstatedStruck = nil, nil
 	if slices.Contains([]string{Final.Name, StandDown.Name, EarlyLeave.Name, Arrange.Name}, a.Stage) {
-		c.restored, c.restoredOffList, c.leftMeanwhile = nil, nil, nil
+		c.restored = nil
+		c.restoredOffList = nil
+		c.leftMeanwhile = nil
 	}
 	if a.Answer != procedure.Submit {
 		return

@@ -34,7 +34,7 @@ func (i Shared) findUnlistedWinners(ctx context.Context, number string, raw []by
 		if at >= 0 {
 			p = f.People[at]
 		}
-		if len(roll.Find(p.typedName(), p.No)) == 0 && (len(struckOff.Find(p.typedName(), p.No)) > 0 || at < 0 && f.Mode == rules.AllVoters) {
+		if len(roll.Find(p.typedName(), p.No)) == 0 && (len(struckOff.Find(p.typedName(), p.No)) > 0 || (at < 0 && f.Mode == rules.AllVoters)) {
 			unlisted = append(unlisted, name)
 		}
 	}

@@ -97,14 +97,18 @@ func declareVersion(p *procedure.Procedure) {
 	p.EditStage(NomineesByTask, Vetting, func(s *procedure.Stage) {
 		s.Does = "审查被提名人的资格"
 		agree := &s.Options[0]
-		agree.Label, agree.Requires, agree.Then = "提交审查结论", "", []string{Nominees.Name}
+		agree.Label = "提交审查结论"
+		agree.Requires = ""
+		agree.Then = []string{Nominees.Name}
 	})
 	p.EditStage(RollChangesWithFinalList, CorrectRoll, func(s *procedure.Stage) { s.Writes = nil })
 	p.EditStage(RollChangesWithFinalList, Final, func(s *procedure.Stage) {
 		s.Writes = slices.Concat(s.Writes, []string{"voters", "roll_note", "representatives", "women"})
 	})
 	p.EditStage(ArrangementsByTask, Final, func(s *procedure.Stage) {
-		s.Title, s.Does, s.Asks = "正式候选人", "确定并公布正式候选人", nil
+		s.Title = "正式候选人"
+		s.Does = "确定并公布正式候选人"
+		s.Asks = nil
 		s.Options[0].Label, s.Options[0].After = "公布正式候选人", ""
 	})
 	p.EditStage(WithdrawalsByTask, StandDown, func(s *procedure.Stage) {

@@ -14,7 +14,11 @@ import (
 
 // asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all of them eligible.
 func asVettingStage(s procedure.Stage) procedure.Stage {
-	s.EditsForm, s.Anew, s.FormOptional, s.Asks, s.Writes = true, true, true, []string{"checks"}, []string{"checks"}
+	s.EditsForm = true
+	s.Anew = true
+	s.FormOptional = true
+	s.Asks = []string{"checks"}
+	s.Writes = []string{"checks"}
 	return s
 }
 
@@ -52,15 +56,15 @@ type Ground struct {
 
 // negativeList has the grounds on which a nominee fails. One without an article applies where the district has set its figure.
 var negativeList = []struct{ key, text, article string }{
-	{"expelled", "被开除党籍", "第十八条"},
-	{"convicted", "受过刑事处罚", "第十八条"},
-	{"gang", "利用黑恶势力从事非法活动", "第十八条"},
-	{"cult", "组织或者参加非法宗教活动、邪教活动", "第十八条"},
-	{"no_right", "没有被选举权", "第十六条"},
-	{"bully", "欺压群众的“村霸”", ""},
-	{"defaulter", "失信被执行人", ""},
-	{"building", "有违法建设", ""},
-	{"local", "本区文件规定的其他情形", ""},
+	{key: "expelled", text: "被开除党籍", article: "第十八条"},
+	{key: "convicted", text: "受过刑事处罚", article: "第十八条"},
+	{key: "gang", text: "利用黑恶势力从事非法活动", article: "第十八条"},
+	{key: "cult", text: "组织或者参加非法宗教活动、邪教活动", article: "第十八条"},
+	{key: "no_right", text: "没有被选举权", article: "第十六条"},
+	{key: "bully", text: "欺压群众的“村霸”", article: ""},
+	{key: "defaulter", text: "失信被执行人", article: ""},
+	{key: "building", text: "有违法建设", article: ""},
+	{key: "local", text: "本区文件规定的其他情形", article: ""},
 }
 
 // applicableGrounds returns the legal source, by key, of each ground on which a nominee fails here, and a sentence that lists them.
@@ -87,7 +91,7 @@ func (f Form) findVettingFailure(name string) (Ground, bool) {
 	_, remark := identity.SplitRemark(name)
 	for _, g := range slices.Backward(f.Grounds) {
 		_, own := identity.SplitRemark(g.Name)
-		if identity.SameName(g.Name, name) || (own == "" || remark == "") && identity.BareName(g.Name) == identity.BareName(name) {
+		if identity.SameName(g.Name, name) || ((own == "" || remark == "") && identity.BareName(g.Name) == identity.BareName(name)) {
 			return g, g.Result == unfit
 		}
 	}
@@ -176,7 +180,9 @@ func (ch *checker) newVettingDecisions(h *history, pending []Person) []Decision 
 func (ch *checker) proposeVettingRow(h *history, p Person) Decision {
 	row := Decision{Name: p.Name, Office: p.Office}
 	if earlier, again := ch.form.findVettingFailure(p.numberedName()); again {
-		row.Result, row.Ground, row.Reason = unfit, earlier.Ground, earlier.Reason
+		row.Result = unfit
+		row.Ground = earlier.Ground
+		row.Reason = earlier.Reason
 		ch.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
 	}
 	if p.isAmong(h.unseated) {
@@ -240,7 +246,8 @@ func (k *checker) vetWriteIns(h *history) {
 	names := k.form.unvettedWinners(h.last.winners())
 	for _, name := range names {
 		p := Person{Name: name, Office: rules.Member}
-		if seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]; seat.Office != rules.WomanMember {
+		seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]
+		if seat.Office != rules.WomanMember {
 			p.Office = seat.Office
 		}
 		pending = append(pending, p)

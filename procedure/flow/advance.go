@@ -95,7 +95,7 @@ func isRefusal(list []Line, at int) bool {
 // route's next line, and no visit's inputs may have changed. If the answer came with a form (filled), no visit may ask for fields.
 func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
-		return d.hasChangedInputs(v, values) || filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool { return len(d.fieldsAskedAt(l.Name)) > 0 })
+		return d.hasChangedInputs(v, values) || (filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool { return len(d.fieldsAskedAt(l.Name)) > 0 }))
 	})
 }
 
@@ -141,7 +141,7 @@ func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (input
 	}
 	for _, name := range d.dependencies(list[w.At]) {
 		filed := d.isCorrectableAt(name, list[w.At].Name) || name == string(procedure.AtCommunities)
-		if (correctable && filed || returns && slices.Contains(earlier, name)) && inputs.Get(name).Name == "" {
+		if ((correctable && filed) || (returns && slices.Contains(earlier, name))) && inputs.Get(name).Name == "" {
 			v := values.Get(name)
 			v.Name = name
 			inputs = append(inputs, v)

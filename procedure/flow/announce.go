@@ -110,7 +110,10 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 	issue := Issue{Title: "撤销{" + title + "}的通知", Signed: variableFor(CaseRefuser), Applicant: grant.Applicant,
 		Text: "本件最终没有通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason + textIf(d.Public, "\n{case.appeal}")}
 	letter := d.Letter(Line{Name: end.Name, Issue: &issue}, values.With(Value{Name: title, Is: grant.Title}))
-	letter.Line, letter.Subject, letter.To, letter.Withdraws = grant.Line, grant.Subject, grant.To, true
+	letter.Line = grant.Line
+	letter.Subject = grant.Subject
+	letter.To = grant.To
+	letter.Withdraws = true
 	for _, name := range variablesIn(grant.To) {
 		letter.Values[name] = cmp.Or(letter.Values[name], grant.Values[name])
 		letter.Private = appendMissing(letter.Private, textIf(slices.Contains(grant.Private, name), name))

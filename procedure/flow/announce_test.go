@@ -73,7 +73,8 @@ func TestOnlyALetterOfGrantCanBeVoided(t *testing.T) {
 		{title: "施工许可证办理结果告知书", before: "rejected"},
 		{title: "批准通知书", before: "done", unapproved: "先行救助"},
 	} {
-		d, l := newApplication(), Line{Name: "letter", Issue: &Issue{Title: c.title, Text: c.text}, Unapproved: c.unapproved}
+		d := newApplication()
+		l := Line{Name: "letter", Issue: &Issue{Title: c.title, Text: c.text}, Unapproved: c.unapproved}
 		d.insert(c.before, l)
 		require.Equal(t, c.want, d.Grants(l), "%+v", c)
 	}
@@ -81,7 +82,8 @@ func TestOnlyALetterOfGrantCanBeVoided(t *testing.T) {
 	d.insert("done", Line{Name: "monthly", Every: &Every{Times: 3, Do: []Line{l}}})
 	require.False(t, d.Grants(l), "the letter of a period stands")
 
-	d, l = newApplication(), Line{Name: "letter", Issue: &Issue{Title: "批准通知书"}, When: []Test{{Of: "review", Is: []string{"agree"}}}}
+	d = newApplication()
+	l = Line{Name: "letter", Issue: &Issue{Title: "批准通知书"}, When: []Test{{Of: "review", Is: []string{"agree"}}}}
 	d.insert("rejected", l)
 	d.Line("rejected").When = []Test{{Of: "review", Is: []string{"object"}}}
 	require.True(t, d.Grants(l), "the refusal that follows is for other cases")
@@ -105,7 +107,10 @@ func TestJointApproversSignUnlessAStageHasChosenTheLetter(t *testing.T) {
 
 func TestTheUnitsOfAnEachSignTogether(t *testing.T) {
 	t.Parallel()
-	local, second, adviser, named := newApproval("local"), newApproval("second"), newApproval("adviser"), newApproval("named")
+	local := newApproval("local")
+	second := newApproval("second")
+	adviser := newApproval("adviser")
+	named := newApproval("named")
 	local.Ask.Who.At, second.Ask.Who.At, adviser.Ask.Who.At, named.Ask.Who.At = Unit, Unit, Unit, "chosen"
 	adviser.Nonbinding = "供参考"
 	l := Line{Name: "letter", Issue: &Issue{Title: "告知书", Signed: variableFor(CaseApprover)}}

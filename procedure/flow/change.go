@@ -29,7 +29,7 @@ func (d *Definition) ExecutionMark(state procedure.CaseState) Values {
 }
 
 func (d *Definition) takesChanges() bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.isAnytime() || l.Ask != nil && len(l.Ask.Updates) > 0 })
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.isAnytime() || (l.Ask != nil && len(l.Ask.Updates) > 0) })
 }
 
 func (l Line) isAnytime() bool { return l.Ask != nil && l.Ask.Anytime }
@@ -250,7 +250,7 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 		return
 	}
 	mayBeFiler := func(w Who) bool {
-		return w.isFiler() || l.Ask.Anytime && (e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) || e.d.mayHaveFiler(w.Role))
+		return w.isFiler() || (l.Ask.Anytime && (e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) || e.d.mayHaveFiler(w.Role)))
 	}
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {

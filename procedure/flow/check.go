@@ -160,7 +160,7 @@ func (c *checker) checkBasis(b procedure.Basis) {
 
 // checkRole reports whether a stage can be assigned to a role, and adds a flaw if not.
 func (c *checker) checkRole(r procedure.Role) bool {
-	known := r.Own() || slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.SeparatedRoles(), r)
+	known := r.Own() || (slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.SeparatedRoles(), r))
 	if !known {
 		c.addFlaw("seat.role", "请选择一个办理业务的岗位")
 	}
@@ -174,11 +174,11 @@ func (d *Definition) CheckSize() string {
 		size, most int
 		unit       string
 	}{
-		{len(d.Lines()), maxLines, "步"},
-		{len(d.Form), maxFields, "个栏目"},
-		{len(d.Clocks), 10, "个时限"},
-		{len(d.Prepare), 10, "项准备"},
-		{(len(d.Text()) + kilobyte - 1) / kilobyte, MaxBytes / kilobyte, "KB"},
+		{size: len(d.Lines()), most: maxLines, unit: "步"},
+		{size: len(d.Form), most: maxFields, unit: "个栏目"},
+		{size: len(d.Clocks), most: 10, unit: "个时限"},
+		{size: len(d.Prepare), most: 10, unit: "项准备"},
+		{size: (len(d.Text()) + kilobyte - 1) / kilobyte, most: MaxBytes / kilobyte, unit: "KB"},
 	} {
 		if limit.size > limit.most {
 			return fmt.Sprintf("一个事项最多 %d %s，现在有 %d %s。请删减，或者分成几个事项", limit.most, limit.unit, limit.size, limit.unit)
@@ -340,14 +340,16 @@ func (c *checker) checkWho(w Who, in listContext) {
 	starters := func(levels ...procedure.Level) bool {
 		return !slices.ContainsFunc(c.d.Starts, func(r procedure.Role) bool { return !slices.Contains(levels, r.Level()) })
 	}
-	level, f, there := w.Role.Level(), c.d.Field(w.At), false
+	level := w.Role.Level()
+	f := c.d.Field(w.At)
+	there := false
 	switch where := procedure.Where(w.At); {
 	case where == procedure.AtDistrict:
 		there = true
 	case where == procedure.AtInitiator:
-		there = starters(level) && (!c.d.Public || level == c.d.ResidentsLevel() && len(c.d.Discreet) == 0)
+		there = starters(level) && (!c.d.Public || (level == c.d.ResidentsLevel() && len(c.d.Discreet) == 0))
 	case where == procedure.AtCommunities:
-		there = level == procedure.Community && (c.d.ConcernedLevel() == level || c.d.Concerned == "" && !c.d.Public && starters(level))
+		there = level == procedure.Community && (c.d.ConcernedLevel() == level || (c.d.Concerned == "" && !c.d.Public && starters(level)))
 	case where == procedure.AtStreets:
 		there = level == procedure.Street && (c.d.Concerned != "" || starters(procedure.Community, procedure.Street))
 	case w.At == Unit:

@@ -196,11 +196,11 @@ func (d *Definition) canBlockStage(f Field) bool {
 		!slices.ContainsFunc(d.withSources([]string{f.Name, f.Within}), func(name string) bool { return d.Field(name) != nil && d.Field(name).At != f.At }) {
 		return false
 	}
-	partial := f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0 || f.op() == OpAge && !d.hasUnmodelledSource(f) ||
-		f.op() == OpDays && d.Field(f.Computed.Of[1]).Within != f.Computed.Of[0] ||
-		f.op() == OpBands && len(f.Computed.Bands[len(f.Computed.Bands)-1].When) > 0
+	partial := (f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0) || (f.op() == OpAge && !d.hasUnmodelledSource(f)) ||
+		(f.op() == OpDays && d.Field(f.Computed.Of[1]).Within != f.Computed.Of[0]) ||
+		(f.op() == OpBands && len(f.Computed.Bands[len(f.Computed.Bands)-1].When) > 0)
 	stage, _ := d.Procedure().Stage(f.At)
-	return (partial && !f.Optional || f.Least > 0 || f.Most > 0 || f.Within != "") &&
+	return ((partial && !f.Optional) || f.Least > 0 || f.Most > 0 || f.Within != "") &&
 		!slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return !o.TakesForm() })
 }
 
@@ -213,12 +213,12 @@ func (c *checker) warnAboutComputed() {
 			c.addWarning("computed.stuck", "按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复", c.d.displayName(f.At))
 		}
 		if c.d.mayRound(f) && slices.ContainsFunc(flattenTests(c.d.allTests()), func(t Test) bool {
-			return t.Of == f.Name && (t.MoreThan != nil || t.Share != nil && t.Share.Strict)
+			return t.Of == f.Name && (t.MoreThan != nil || (t.Share != nil && t.Share.Strict))
 		}) {
 			c.addWarning("computed.rounded", "它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
 		}
 		for _, l := range c.d.Order {
-			if l.Ask != nil && len(l.When) == 0 || !c.d.Public || !f.ForStaff() {
+			if (l.Ask != nil && len(l.When) == 0) || !c.d.Public || !f.ForStaff() {
 				break
 			}
 			if l.Ask == nil && slices.Contains(namesIn(l.When...), f.Name) {

@@ -26,7 +26,7 @@ func (c *checker) checkForm() {
 		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目，或者街道栏目%s",
 			textIf(d.Street != nil, "。不用选社区的，请删去那一栏"))
 	}
-	if d.Public && (concerned == nil && d.Street == nil || concerned != nil && concerned.Type != procedure.FieldUnit) {
+	if d.Public && ((concerned == nil && d.Street == nil) || (concerned != nil && concerned.Type != procedure.FieldUnit)) {
 		c.addFlaw("form.concerned", "居民提交的事项须让居民选一个社区或者街道，作为涉及的社区；一个街道自己的事项可以不选")
 	}
 	if len(d.Discreet) > 0 && d.Public && d.ConcernedLevel() != procedure.Community {
@@ -163,7 +163,8 @@ func (c *checker) checkPrivacy(f Field) {
 	if slices.ContainsFunc(f.Only, func(stage string) bool { return c.d.Stage(stage) == nil }) {
 		c.addFlaw("form.stage", "能看它的环节不存在")
 	}
-	if tick := c.d.Field(f.Shared); f.Shared != "" && (tick == nil || tick.Type != procedure.FieldYes || tick.At != f.At) {
+	tick := c.d.Field(f.Shared)
+	if f.Shared != "" && (tick == nil || tick.Type != procedure.FieldYes || tick.At != f.At) {
 		c.addFlaw("form.private", "同意告知须是同时填写的一个勾选栏目")
 	}
 	for _, l := range c.d.Lines() {

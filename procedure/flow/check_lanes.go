@@ -163,7 +163,7 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 				if last >= 0 {
 					t.steps[last].Totals = t.steps[last].Totals.With(Value{Name: totalName(l, f), Is: strconv.FormatInt(n, 10)})
 				}
-				t.raced = t.raced || last < 0 && before.Known.Get(f.Name).Is != "" || inner.Out != "" && l.Each != nil
+				t.raced = t.raced || (last < 0 && before.Known.Get(f.Name).Is != "") || (inner.Out != "" && l.Each != nil)
 				ways, ends = append(ways, t), append(ends, r)
 			}
 		}

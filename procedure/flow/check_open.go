@@ -69,7 +69,9 @@ func ToChildValue(p procedure.Procedure, field string, value json.RawMessage) js
 // CheckOpen validates a line that opens a case of the procedure child. Flaws would prevent some form from ever being filed; warnings concern values
 // that only some applicants will enter.
 func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
-	c, o, fields := &checker{d: d}, l.Open, childFields(child)
+	c := &checker{d: d}
+	o := l.Open
+	fields := childFields(child)
 	c.locateAtLine(l)
 	if r := findFirst(d.Openers(*o), func(r procedure.Role) bool { return !child.CanBeOpenedFor(r) }); r != nil {
 		c.addFlaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
@@ -127,7 +129,8 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	case procedure.FieldLong:
 		fits = plain && len(theirs.OneOf) == 0 && theirs.widget == "textarea"
 	case procedure.FieldNumber, procedure.FieldMoney:
-		fits, limit = theirs.Type == "integer" && (ours.Type == procedure.FieldMoney) == (theirs.widget == "money"), theirs.Maximum
+		fits = theirs.Type == "integer" && (ours.Type == procedure.FieldMoney) == (theirs.widget == "money")
+		limit = theirs.Maximum
 		if fits && ours.Places != theirs.Places {
 			c.addFlaw("order.open", "它的「%s」不能取自%s：小数位数须一样", theirs.Title, c.d.displayName(ours.Name))
 		}
@@ -138,7 +141,8 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	case procedure.FieldUnit:
 		fits = theirs.Type == "string" && theirs.selectsUnitsAt(ours.Level)
 	case procedure.FieldUnits:
-		fits, limit = theirs.Items != nil && theirs.Items.Type == "string" && theirs.selectsUnitsAt(ours.Level), theirs.MaxItems
+		fits = theirs.Items != nil && theirs.Items.Type == "string" && theirs.selectsUnitsAt(ours.Level)
+		limit = theirs.MaxItems
 	}
 	switch {
 	case !fits:
@@ -197,7 +201,7 @@ func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 	}
 	e := newExplorer(&checker{d: d})
 	e.needed = append(e.needed, field)
-	e.visit = func(l Line, values Values) { lacks = lacks || l.Name == line && values.Get(field).Is == "" }
+	e.visit = func(l Line, values Values) { lacks = lacks || (l.Name == line && values.Get(field).Is == "") }
 	e.exploreAllFilings()
 	return lacks
 }

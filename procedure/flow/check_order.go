@@ -65,7 +65,7 @@ func (c *checker) checkVariable(name string, in listContext) {
 	line := c.d.Line(name)
 	isDeclared := c.d.Field(name) != nil || c.d.findFigure(name) != nil || c.d.findNaming(name) != nil
 	isResult := line != nil && len(line.namesWritten()) > 0
-	isOfList := name == Unit && in.each != nil || name == Round && in.repeated
+	isOfList := (name == Unit && in.each != nil) || (name == Round && in.repeated)
 	known := isDeclared || isResult || isOfList || name == CaseFiler
 	if !known {
 		c.addFlaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
@@ -96,7 +96,8 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 	case l.Every != nil:
 		c.checkPeriod(l.Every.Period)
 		c.checkBasis(l.Every.Basis)
-		if unit := l.Every.Period.Unit; l.Every.Times < 1 || l.Every.Times > 60 || in.repeated || unit == calendar.Hour || unit == calendar.Workday {
+		unit := l.Every.Period.Unit
+		if l.Every.Times < 1 || l.Every.Times > 60 || in.repeated || unit == calendar.Hour || unit == calendar.Workday {
 			c.addFlaw("order.every", "定期办理按日、月或年算，1 至 60 次，不能再套一层")
 			return
 		}
@@ -151,7 +152,7 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 		if l.Wait.For != nil {
 			c.checkPeriod(*l.Wait.For)
 		}
-		if countTrue(l.Wait.For != nil, l.Wait.Until != "") != 1 || l.Wait.Until != "" && !c.isDateField(l.Wait.Until) {
+		if countTrue(l.Wait.For != nil, l.Wait.Until != "") != 1 || (l.Wait.Until != "" && !c.isDateField(l.Wait.Until)) {
 			c.addFlaw("wait.undated", "请写明等多久，或者等到哪个日期栏目")
 		}
 	case l.Clock != nil:
@@ -268,7 +269,7 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	if a.Danger && !a.Opinion && a.Means != MeansRefusal {
 		c.addFlaw("answer.reason", "红色的答复「%s」须写明理由", a.Label)
 	}
-	if a.Pays && (a.Resident != "" || l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any) {
+	if a.Pays && (a.Resident != "" || (l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any)) {
 		c.addFlaw("answer.pays", "表示已经付款的答复「%s」须由一位工作人员作出，不能会签，也不能由居民答复", a.Label)
 	}
 	c.checkMeaning(list, i, a)
@@ -303,7 +304,7 @@ func (c *checker) checkNaming(n Naming) {
 	if !namePattern.MatchString(n.As) || isReservedName(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
 		c.addFlaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
 	}
-	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) || len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level()) {
+	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) || (len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level())) {
 		c.addFlaw("seat.nobody", "可派的那一级没有%s", n.Role.Title())
 	}
 }
@@ -336,7 +337,7 @@ func (c *checker) checkSilence(s *Stage, in listContext) {
 		c.checkTarget(s.Silence, in)
 	}
 	// A period that others use up could be over before anybody is asked.
-	if s.Undated != "" || s.On != "" || s.hasDetour() && len(s.SilenceWhen) == 0 || s.Sign == procedure.All || s.Sign == procedure.InTurn {
+	if s.Undated != "" || s.On != "" || (s.hasDetour() && len(s.SilenceWhen) == 0) || s.Sign == procedure.All || s.Sign == procedure.InTurn {
 		c.addFlaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
 	}
 }

@@ -74,7 +74,7 @@ func (c *checker) checkRegisterKey(e Entry) {
 		c.addFlaw("register.key", "请选择怎样算一条")
 	case e.Key != procedure.KeyField && e.KeyField != "":
 		c.addFlaw("register.key", "按证件号码合并的台账才要选号码栏目")
-	case e.Key == procedure.KeyField && (f == nil || f.Type != procedure.FieldText && f.Type != procedure.FieldID || c.d.isLater(f.At, c.at.Line)):
+	case e.Key == procedure.KeyField && (f == nil || (f.Type != procedure.FieldText && f.Type != procedure.FieldID) || c.d.isLater(f.At, c.at.Line)):
 		c.addFlaw("register.key", "请选择填证件号码的栏目：须是身份证号码或单行文字，在这一步以前填写")
 	}
 }
@@ -86,7 +86,7 @@ func (c *checker) warnAboutRegister(e Entry) {
 		c.addWarning("register.unconfined", "本事项只给参与办理的人看，这本台账却还有别人能看。不是这个意思的，「谁能看」请选「%s」", readersWords[procedure.ReadersCase])
 	}
 	for i, column := range row.Columns {
-		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || i == 0 && column.NamesPerson()) {
+		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || (i == 0 && column.NamesPerson())) {
 			c.addWarning("register.personal", "「%s」像是个人信息，记入以后全区的工作人员都能看、能导出。请改「谁能看」，或者不记这一栏", column.Title)
 		}
 	}

@@ -157,7 +157,9 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 		return o, false
 	}
 	if to.End != nil && to.End.State != procedure.Completed {
-		o.Effect, o.Opinion, o.After = procedure.Stop, true, "办件结束，"+to.End.State.Ending()
+		o.Effect = procedure.Stop
+		o.Opinion = true
+		o.After = "办件结束，" + to.End.State.Ending()
 		return o, false
 	}
 	o.After = d.describeIssuing(to)

@@ -97,14 +97,14 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 // isCorrectableAt reports whether a correction (补正) can change the value that the named field had at the named line. That holds for
 // a field of the filing, and for one that is computed from the filing no later than that line.
 func (d *Definition) isCorrectableAt(name, line string) bool {
-	return d.isFiledField(name) || d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line)
+	return d.isFiledField(name) || (d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line))
 }
 
 // isComputedAt reports whether a stage computes a field anew; the empty stage is the filing.
 func (d *Definition) isComputedAt(f Field, stage string) bool {
 	s := d.Stage(stage)
-	follows := s != nil && (s.Corrects && d.isComputedFromFiling(f.Name) || !d.keepsFiledCount(f) && d.isUpdatedAt(f.Name, s))
-	return f.Computed != nil && (f.At == stage || follows && !d.isLater(f.At, stage))
+	follows := s != nil && ((s.Corrects && d.isComputedFromFiling(f.Name)) || (!d.keepsFiledCount(f) && d.isUpdatedAt(f.Name, s)))
+	return f.Computed != nil && (f.At == stage || (follows && !d.isLater(f.At, stage)))
 }
 
 // keepsFiledCount reports whether f is a number of earlier cases that follows no update. Since format 7 it is a fact of the application.

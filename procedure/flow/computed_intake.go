@@ -221,10 +221,11 @@ func appendNewCases(all, more []procedure.PersonCase) []procedure.PersonCase {
 func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
-		if f.Type != procedure.FieldID || f.At != r.who.Stage && (f.At != "" || !s.Corrects) && !s.rewrites(f.Name) {
+		if f.Type != procedure.FieldID || (f.At != r.who.Stage && (f.At != "" || !s.Corrects) && !s.rewrites(f.Name)) {
 			continue
 		}
-		if _, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Name, r.values), r.loadCasesOf); err != nil && !errors.Is(err, errNoPersons) {
+		_, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Name, r.values), r.loadCasesOf)
+		if err != nil && !errors.Is(err, errNoPersons) {
 			return nil, err
 		}
 	}
@@ -261,8 +262,8 @@ func (d *Definition) selectCountedCases(f Field, values Values, own string, all 
 	filed, c := solver.DayOf(values.Get(FiledOn).number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
-		apart := c.SameYear && day.Year != filed.Year ||
-			c.Period != nil && !(filed.Before(c.Period.toGap().addTo(day)) && day.Before(c.Period.toGap().addTo(filed)))
+		apart := (c.SameYear && day.Year != filed.Year) ||
+			(c.Period != nil && !(filed.Before(c.Period.toGap().addTo(day)) && day.Before(c.Period.toGap().addTo(filed))))
 		return other.Number == own || apart || !slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool { return d.hasSamePersonAndChoices(f, values, form, false) })
 	})
 }
@@ -274,7 +275,7 @@ func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.Ra
 	stored := d.parseStoredForm(raw)
 	own, others := d.listNumbers(f.Computed.Of[0], values), d.listNumbers(f.Computed.Of[0], stored)
 	overlap := len(own) == 0 || len(others) == 0 || slices.ContainsFunc(own, func(number string) bool { return slices.Contains(others, number) })
-	if !overlap || exactly && !slices.Equal(own, others) {
+	if !overlap || (exactly && !slices.Equal(own, others)) {
 		return false
 	}
 	return !slices.ContainsFunc(f.Computed.Of[1:], func(name string) bool {

@@ -80,7 +80,7 @@ func (d *Definition) summedColumn(c *Computed) *Field {
 // mayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places than its factors.
 func (d *Definition) mayRound(f Field) bool {
 	places := slicex.Sum(f.sources(), func(name string) int { return cmp.Or(d.Field(name), &Field{}).decimals() })
-	return f.op() == OpQuotient || f.op() == OpProduct && places > f.decimals()
+	return f.op() == OpQuotient || (f.op() == OpProduct && places > f.decimals())
 }
 
 // addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if a field is computed.

@@ -214,7 +214,7 @@ func (d *Definition) describeWithAlternatives(t Test, alone bool) string {
 // describeThreshold describes a test against a constant. An amount one fen above whole yuan reads as «more than» those yuan.
 func describeThreshold(t Test, f Field) string {
 	n, _ := t.threshold()
-	exceeds := t.MoreThan != nil || f.Type == procedure.FieldMoney && n%100 == 1
+	exceeds := t.MoreThan != nil || (f.Type == procedure.FieldMoney && n%100 == 1)
 	if exceeds {
 		n--
 	}
@@ -276,7 +276,7 @@ func (d *Definition) emptyFieldTexts(form Values) (all Values) {
 // it returns instead the stage that asks for the field, if any: the field may be empty, but that stage must have been answered.
 func (d *Definition) requiredNames(l Line) (names []string) {
 	for _, name := range append(l.neededNames(), d.documentRequirements(l)...) {
-		shown := l.Show != nil || l.Issue != nil || l.End != nil || l.Phase != "" || l.Copy != nil && l.Copy.Who.At != name
+		shown := l.Show != nil || l.Issue != nil || l.End != nil || l.Phase != "" || (l.Copy != nil && l.Copy.Who.At != name)
 		switch f := d.Field(name); {
 		case f == nil || !shown || f.emptyText() == "" || d.isTotal(*f, l.Name):
 			names = append(names, name)

@@ -46,7 +46,8 @@ func TestNewConditionsHoldAndRead(t *testing.T) {
 		{after(1, calendar.Day), "「to」晚于「from」", "to", "2026-04-01", "2026-03-31"},
 		{or(urgent, not(over)), "「urgent」勾了，或者「sum」不超过 2,000.00 元（含）", "sum", "5", "200001"},
 	} {
-		d, form := allowance().askIf("x", c.test), Values{{Name: FiledOn, Is: "2026-02-28"}, {Name: "from", Is: "2026-03-31"}}
+		d := allowance().askIf("x", c.test)
+		form := Values{{Name: FiledOn, Is: "2026-02-28"}, {Name: "from", Is: "2026-03-31"}}
 		require.Equal(t, c.words, d.describeTests([]Test{c.test}))
 		require.True(t, form.With(Value{Name: c.name, Is: c.holds}).Hold([]Test{c.test}), c.words)
 		require.False(t, form.With(Value{Name: c.name, Is: c.fails}).Hold([]Test{c.test}), c.words)
@@ -98,7 +99,8 @@ func TestNewConditionsAreProven(t *testing.T) {
 func TestAWayIsDatedForTheDayOfItsRehearsal(t *testing.T) {
 	t.Parallel()
 	tests := []Test{aged(80), after(1, calendar.Month)}
-	d, today := allowance().askIf("x", tests...).askIf("y", not(tests[0]), not(tests[1])), calendar.Date{Year: 2032, Month: 2, Day: 29}
+	d := allowance().askIf("x", tests...).askIf("y", not(tests[0]), not(tests[1]))
+	today := calendar.Date{Year: 2032, Month: 2, Day: 29}
 	for _, way := range Check(d).Ways {
 		dated := d.ShiftToToday(way, today)
 		require.Equal(t, today.String(), dated.Form.Get(FiledOn).Is)

@@ -21,7 +21,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		isOther := func(column Field) bool {
 			return column.Type != procedure.FieldPhone && column.Name != procedure.UnitColumn && column.Name != procedure.PeriodColumn
 		}
-		if f.Type == procedure.FieldPhone || f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther) {
+		if f.Type == procedure.FieldPhone || (f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther)) {
 			rules.Clerical = append(rules.Clerical, f.Name)
 		}
 		if f.Shared != "" {
@@ -218,7 +218,7 @@ func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out store
 				return out, err
 			}
 			set := procedure.Set{Unit: values.Get(procedure.UnitColumn).Is, Period: values.Get(procedure.PeriodColumn).Is}
-			out.sets = append(out.sets, storedSet{table.At, set, values})
+			out.sets = append(out.sets, storedSet{stage: table.At, set: set, values: values})
 		}
 	}
 	return out, nil

@@ -85,7 +85,9 @@ func (c *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(kn
 
 // countSharedEnds returns the number of bytes that two texts have in common at their beginnings and their ends.
 func countSharedEnds(a, b string) int {
-	head, tail, short := 0, 0, min(len(a), len(b))
+	head := 0
+	tail := 0
+	short := min(len(a), len(b))
 	for head < short && a[head] == b[head] {
 		head++
 	}

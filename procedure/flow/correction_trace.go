@@ -42,7 +42,9 @@ func (c *tracer) traceList(list []Line, known Values, s stretch) stretch {
 	if jump == "" || former.refusal != nil || !slices.ContainsFunc(former.rework.Lines, isWrongTurn) || !c.isUndoable(loop, end) {
 		return end
 	}
-	c.rework, c.papers, c.requoted = former.rework, former.papers, former.requoted
+	c.rework = former.rework
+	c.papers = former.papers
+	c.requoted = former.requoted
 	c.rework.Loops = append(c.rework.Loops, jump)
 	return loop
 }
@@ -67,7 +69,9 @@ func (c *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jump
 		s, r = c.traceLine(l, w.Known, s)
 		if c.hasEndedBeforeSlip(l, w.Known) { // a revision has brought the slip, so the lines up to here have not read it
 			c.rework, c.refusal = start.rework, start.refusal
-			s.changed, s.displays, s.copies = entered.changed, entered.displays, entered.copies
+			s.changed = entered.changed
+			s.displays = entered.displays
+			s.copies = entered.copies
 		}
 		w, _ = w.Next(list, r)
 		if !s.stopped && !w.IsOver(list) && seen[w.At] {
@@ -224,9 +228,9 @@ func (c *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 		again = again || c.moved || l.Ask.Lapses(was) != l.Ask.Lapses(is) ||
 			!slices.EqualFunc(l.Ask.OfferedAnswers(was), l.Ask.OfferedAnswers(is), isSame)
 	case r.Answer == procedure.Silent:
-		again = again || l.Ask.Lapses(was) && !l.Ask.Lapses(is)
+		again = again || (l.Ask.Lapses(was) && !l.Ask.Lapses(is))
 	case given != nil:
-		again = again || was.Hold(given.When) && !is.Hold(given.When)
+		again = again || (was.Hold(given.When) && !is.Hold(given.When))
 	}
 	if again {
 		c.noteChange(s, &c.rework.Stages, l)
@@ -412,7 +416,7 @@ func (c *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
 func (c *tracer) readWaits() {
 	for _, e := range c.Was {
 		var w procedure.Waiting
-		if e.Type != procedure.WaitOpened && e.Type != procedure.WaitClosed || json.Unmarshal(e.Data, &w) != nil {
+		if (e.Type != procedure.WaitOpened && e.Type != procedure.WaitClosed) || json.Unmarshal(e.Data, &w) != nil {
 			continue
 		}
 		if e.Type == procedure.WaitOpened {

@@ -23,7 +23,9 @@ func (p paper) isSame(o paper) bool {
 // is carried out again.
 func (c *tracer) withdrawPapers(s *procedure.Sequel) {
 	right := c.copyTracer()
-	right.was, right.papers, right.assumes = c.is, nil, true
+	right.was = c.is
+	right.papers = nil
+	right.assumes = true
 	if len(c.rework.Loops) > 0 {
 		right.formerly, right.waits = true, nil
 	}

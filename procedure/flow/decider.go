@@ -29,11 +29,11 @@ func isDeciderVariable(name string) bool {
 
 // namesDecider reports whether the document or the signature of a line depends on who has answered.
 func (l Line) namesDecider() bool {
-	return slices.ContainsFunc(l.Issue.variables(), isDeciderVariable) || l.Show != nil && l.Show.Signed == variableFor(CaseHandler)
+	return slices.ContainsFunc(l.Issue.variables(), isDeciderVariable) || (l.Show != nil && l.Show.Signed == variableFor(CaseHandler))
 }
 
 func (l Line) isUnsigned() bool {
-	return l.Issue != nil && l.Issue.Signed == "" || l.Show != nil && l.Show.Signed == ""
+	return (l.Issue != nil && l.Issue.Signed == "") || (l.Show != nil && l.Show.Signed == "")
 }
 
 // signByDefault lets the unit that has decided sign the document or the notice of l.
@@ -149,7 +149,7 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 			units = appendMissing(units, textIf(d.eachAround(v.Name) == d.eachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
 		}
 	}
-	if len(stages) == 0 || len(stages) == 1 && consents.Get(stages[0]).Name == "" || !slices.Contains(l.Issue.variables(), CaseApprover) {
+	if len(stages) == 0 || (len(stages) == 1 && consents.Get(stages[0]).Name == "") || !slices.Contains(l.Issue.variables(), CaseApprover) {
 		return nil
 	}
 	issue, replacer := *l.Issue, strings.NewReplacer(variableFor(CaseApprover), strings.Join(units, "、"))

@@ -31,7 +31,7 @@ func Differences(old, next *Definition) []Difference {
 	all := []Difference{}
 	for _, s := range is {
 		if before := find(was, s.key); before != nil && before.says != s.says {
-			all = append(all, Difference{s.what, before.says, s.says})
+			all = append(all, Difference{What: s.what, Before: before.says, After: s.says})
 		} else if alone(s, was) {
 			all = append(all, Difference{What: s.what, After: s.says})
 		}
@@ -51,7 +51,7 @@ func Differences(old, next *Definition) []Difference {
 		return strings.Join(kept, " ")
 	}
 	if before, after := order(old, next), order(next, old); before != after {
-		all = append(all, Difference{"先后次序", before, after})
+		all = append(all, Difference{What: "先后次序", Before: before, After: after})
 	}
 	return all
 }
@@ -65,7 +65,7 @@ func (all *statements) add(key, what string, parts ...string) {
 		needsComma := says != "" && part != "" && !strings.HasSuffix(says, "。")
 		says += textIf(needsComma, "，") + part
 	}
-	*all = append(*all, statement{key, what, says})
+	*all = append(*all, statement{key: key, what: what, says: says})
 }
 
 func describeBasis(b procedure.Basis) string { return textIf(b.Text != "", b.Text+"〔"+b.Tag+"〕") }

@@ -64,7 +64,7 @@ func (d *Definition) needsExpanding() bool {
 	declared := d.DeclaresMeanings()
 	for _, list := range d.allLists() {
 		for i, l := range list {
-			if l.hasShorthand() || declared && (l.isUnsigned() || needsBypass(list, i)) {
+			if l.hasShorthand() || (declared && (l.isUnsigned() || needsBypass(list, i))) {
 				return true
 			}
 		}

@@ -193,7 +193,8 @@ func (c *checker) explore() Proof {
 	few := e.selectCoveringTrails(e.exploreAllFilings())
 	ways := slicex.Map(few, trail.toWay)
 	for _, k := range c.d.Clocks {
-		if t := findFirst(few, func(t trail) bool { return t.clocks[k.Name] != 0 }); t != nil && (k.Late != nil || k.Lapses != "") {
+		t := findFirst(few, func(t trail) bool { return t.clocks[k.Name] != 0 })
+		if t != nil && (k.Late != nil || k.Lapses != "") {
 			late := t.toWay()
 			late.Overdue, late.Raced = k.Name, true
 			ways = slices.Insert(ways, 1, late)
@@ -265,7 +266,7 @@ type edge struct {
 func (e *explorer) exploreList(list []Line, begin state) []trail {
 	begin.Walk, begin.timePassed = Walk{Known: begin.Known}, false
 	values := joinWords(slices.Concat(begin.form, begin.Known), func(v Value) string { return v.Name + "=" + v.Is })
-	key := listEntry{&list[0], e.stateKey(begin), values}
+	key := listEntry{first: &list[0], state: e.stateKey(begin), values: values}
 	if _, ok := e.listCache[key]; !ok {
 		e.listCache[key] = e.exploreFrom(list, []trail{{state: begin}}, false)
 	}

@@ -22,14 +22,14 @@ func (e *explorer) findLostClocks(nodes []*node) {
 		for _, edge := range n.edges {
 			for _, a := range edge.asked {
 				for clock, is := range a.clocks {
-					at := clockAt{a.stage, clock, is}
+					at := clockAt{stage: a.stage, clock: clock, is: is}
 					after[at] = append(after[at], edge.to)
 				}
 			}
 		}
 	}
 	for at, queue := range after {
-		if at.is != clockRunning || after[clockAt{at.stage, at.clock, clockStopped}] == nil && after[clockAt{at.stage, at.clock, clockPaused}] == nil {
+		if at.is != clockRunning || (after[clockAt{stage: at.stage, clock: at.clock, is: clockStopped}] == nil && after[clockAt{stage: at.stage, clock: at.clock, is: clockPaused}] == nil) {
 			continue
 		}
 		for seen := map[*node]bool{}; len(queue) > 0; queue = queue[1:] {
@@ -40,7 +40,7 @@ func (e *explorer) findLostClocks(nodes []*node) {
 			for _, edge := range queue[0].edges {
 				queue = append(queue, edge.to)
 				if a := findFirst(edge.asked, func(a stageClocks) bool { return a.stage == at.stage }); a != nil {
-					e.lost[clockAt{at.stage, at.clock, a.clocks[at.clock]}] = true
+					e.lost[clockAt{stage: at.stage, clock: at.clock, is: a.clocks[at.clock]}] = true
 				}
 			}
 		}
@@ -53,10 +53,10 @@ func (e *explorer) reportLostClocks() {
 		for _, k := range e.d.Clocks {
 			e.locateAtLine(*l)
 			switch {
-			case e.lost[clockAt{l.Name, k.Name, clockStopped}]:
+			case e.lost[clockAt{stage: l.Name, clock: k.Name, is: clockStopped}]:
 				e.at.Clock = k.Name
 				e.addFlaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
-			case e.lost[clockAt{l.Name, k.Name, clockPaused}]:
+			case e.lost[clockAt{stage: l.Name, clock: k.Name, is: clockPaused}]:
 				e.at.Clock = k.Name
 				e.addFlaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
 			}

@@ -26,7 +26,9 @@ func extendTrail(t trail, n *node, passed markSet) (trail, *node) {
 		if next == nil {
 			next = n.onward
 		}
-		t, last, n = t.followedBy(next.trail), next.trail, next.to
+		t = t.followedBy(next.trail)
+		last = next.trail
+		n = next.to
 	}
 	return t, n
 }

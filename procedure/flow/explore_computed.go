@@ -77,7 +77,7 @@ func (e *explorer) trackComputed() {
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
 	later := e.d.isLater(f.At, stage)
 	slot := fieldSlot{free: true, validated: true, later: later, computed: true,
-		optional: f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.op()) && !e.d.hasUnmodelledSource(f) || later && len(f.When) > 0}
+		optional: (f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.op()) && !e.d.hasUnmodelledSource(f)) || (later && len(f.When) > 0)}
 	for _, t := range flattenTests(f.bandTests()) {
 		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
 			slot.known += "?"
@@ -417,7 +417,7 @@ func bandMark(f Field, i int) string { return fmt.Sprint(f.Name, " band ", i) }
 
 func (e *explorer) reportUnreachableBands() {
 	for _, f := range e.d.Form {
-		if f.op() != OpBands || f.At != "" && !e.reached[f.At] {
+		if f.op() != OpBands || (f.At != "" && !e.reached[f.At]) {
 			continue
 		}
 		e.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
@@ -432,7 +432,7 @@ func (e *explorer) reportUnreachableBands() {
 // computedDateRules returns the inequalities that preserve the ages and computed dates of a form when its days are moved.
 func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []solver.Inequality) {
 	for _, f := range d.Form {
-		if f.op() != OpAge && f.op() != OpAfter && f.op() != OpDays || at(f.Computed.Of[0]) < 0 {
+		if (f.op() != OpAge && f.op() != OpAfter && f.op() != OpDays) || at(f.Computed.Of[0]) < 0 {
 			continue
 		}
 		switch source, years := at(f.Computed.Of[0]), form.Get(f.Name).number(); {

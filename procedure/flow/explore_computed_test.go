@@ -22,7 +22,7 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 	for i := range 3 + r.IntN(3) {
 		stage = min(2, stage+countTrue(i > 0 && r.IntN(3) == 0))
 		f := Field{Name: fmt.Sprint("n", i), Type: procedure.FieldNumber, At: []string{"", "review", "second"}[stage], Optional: r.IntN(5) == 0}
-		if i < 2 || typed < 3 && r.IntN(4) == 0 {
+		if i < 2 || (typed < 3 && r.IntN(4) == 0) {
 			f.Most, typed = 1+r.Int64N(4), typed+1
 		} else {
 			two := r.Perm(i)

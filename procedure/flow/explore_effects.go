@@ -50,11 +50,11 @@ func (e *explorer) warnOfEarlyEffect(name string, s state, but string) {
 // followLine warns of what the line l does in the state s, and returns the effects after it.
 func (e *explorer) followLine(l Line, s state) effects {
 	v := &s.verdict
-	v.executing = v.executing || l.Phase != "" || l.Every != nil && v.consent != ""
+	v.executing = v.executing || l.Phase != "" || (l.Every != nil && v.consent != "")
 	if v.consent != "" && e.d.marksProgress(l, v.executing) {
 		v.given, v.paid, v.mayDeny = "", "", v.mayDeny || v.executing
 	}
-	isInterim := l.Copy != nil || l.Show != nil && l.Show.For != nil // it may tell of the consent of an earlier stage
+	isInterim := l.Copy != nil || (l.Show != nil && l.Show.For != nil) // it may tell of the consent of an earlier stage
 	isApproved := v.consent != "" && len(v.refusals)+len(v.returns) == 0 && !v.mayDeny && !v.executing
 	switch says := e.says[l.Name]; {
 	case says == MeansConsent && len(v.refusals) > 0 && l.Unapproved == "":
@@ -86,7 +86,7 @@ func (d *Definition) marksProgress(l Line, executing bool) bool {
 		return l.Wait != nil || l.Every != nil
 	}
 	isApplicants := l.Ask.Who.isFiler() || slices.Contains(d.Starts, l.Ask.Who.Role)
-	return l.Ask.Anytime || !asksConsent(&l) && !l.Ask.recordsPayment() && (executing || isApplicants)
+	return l.Ask.Anytime || (!asksConsent(&l) && !l.Ask.recordsPayment() && (executing || isApplicants))
 }
 
 // noteGiven returns effects.given after the line l has paid or granted. It warns if a decision is still open in a lane beside l.
@@ -94,7 +94,7 @@ func (e *explorer) noteGiven(l Line, s state) string {
 	v := s.verdict
 	undecided := v.consent == "" || e.d.areParallel(v.consent, l.Name)
 	paysRest := func(o *Line) bool { return l.Ask != nil && o.Ask.recordsPayment() && e.d.isLater(o.Name, l.Name) }
-	if l.Unapproved != "" || !undecided && (e.d.isPeriodic(l) || slices.ContainsFunc(e.d.Lines(), paysRest)) {
+	if l.Unapproved != "" || (!undecided && (e.d.isPeriodic(l) || slices.ContainsFunc(e.d.Lines(), paysRest))) {
 		return v.given
 	}
 	for _, o := range e.d.Lines() {
@@ -126,10 +126,10 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 		e.warnOfEarlyEffect(v.given, s, "却还没有任何人同意")
 	}
 	isInstalment := consents && v.paid != "" && len(e.d.Line(v.paid).When) == 0 // one with a condition is an alternative
-	if isInstalment || !a.SkipsForm && e.entersAmount(l) {
+	if isInstalment || (!a.SkipsForm && e.entersAmount(l)) {
 		v.paid = ""
 	}
-	v.seconded = v.seconded || consents && e.d.recordsPayment() && !e.d.isGivenByPayer(l)
+	v.seconded = v.seconded || (consents && e.d.recordsPayment() && !e.d.isGivenByPayer(l))
 	if a.Pays {
 		e.warnOfApprovingPayer(l, s)
 		e.warnOfUntieredAmount(l, s)
@@ -163,7 +163,7 @@ func (e *explorer) warnOfLapse(l Line, s state) {
 		if !waits || k.Lapses == "" || s.clocks[k.Name] != clockRunning || v.consent == "" || len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
-		if l.Ask.recordsPayment() || v.timed[k.Name] != 0 && (v.executing || !slices.ContainsFunc(e.d.Lines(), isAhead)) {
+		if l.Ask.recordsPayment() || (v.timed[k.Name] != 0 && (v.executing || !slices.ContainsFunc(e.d.Lines(), isAhead))) {
 			e.warnOnPath(l.Name, s, "clock.lapses", "办件已经批准，时限「"+k.Title+"」却还在走，到期会让它失效",
 				"请在这一步的前面加一步，结束这个时限；批准以后另有有效期的，请另设一个时限，从批准以后起算")
 		}
@@ -184,7 +184,7 @@ func (e *explorer) warnOfMissingSigner(l Line, s state) {
 	switch {
 	case l.Issue.Signed != "" && l.Issue.Signed == l.Issue.To:
 		e.warnOnPath(l.Name, s, "issue.signer", "落款的就是收文的", "请把落款改成「同意的单位」或者作出决定的那个环节的办理单位")
-	case len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits) || e.d.isSignedByChooser(l, s.Known):
+	case (len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits)) || e.d.isSignedByChooser(l, s.Known):
 	case (written == nil || written.isUnsigned()) && slices.Contains(l.Issue.variables(), CaseApprover):
 		e.warnOnPath(l.Name, s, "issue.signer", "几家同时同意，文书却没有写由谁落款，这几家会一起落款", remedy)
 	case signer != "" && !asksConsent(e.d.Line(signer)) && !slices.ContainsFunc(approvers, coversSigner):
@@ -223,19 +223,19 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 	limit, _ := t.threshold()
 	takesOver := func(o Test) bool {
 		least, _ := o.threshold()
-		return o.Of == l.Name || o.Of == t.Of && least >= limit && values.holds(o)
+		return o.Of == l.Name || (o.Of == t.Of && least >= limit && values.holds(o))
 	}
 	consentJumps := func(a Answer) bool { return a.agrees() && a.Then != "" }
 	jumpsByAmount := func(o *Line) bool { return o.Go != "" && slices.Contains(namesIn(o.When...), t.Of) }
 	hasNextTier := slices.ContainsFunc(e.conditions, takesOver) || slices.ContainsFunc(e.d.Lines(), jumpsByAmount) ||
-		l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps) // the lines that it jumps over are for larger amounts
+		(l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps)) // the lines that it jumps over are for larger amounts
 	total := findFirst(e.d.Form, func(o Field) bool {
 		return (o.op() == OpSum || o.op() == OpProduct) && slices.Contains(o.sources(), t.Of) && slices.Contains(e.amounts, o.Name)
 	})
 	e.at = Flaw{Line: l.Name, Message: "跳过" + e.d.displayName(l.Name)}
 	hasBothLimits := len(slices.Compact(namesIn(l.When...))) < len(l.When)
 	switch {
-	case limit <= 1 || cmp.Or(e.d.Field(t.Of), &Field{}).Type != procedure.FieldMoney && !hasBothLimits: // it is no tier
+	case limit <= 1 || (cmp.Or(e.d.Field(t.Of), &Field{}).Type != procedure.FieldMoney && !hasBothLimits): // it is no tier
 	case t.Not && !hasNextTier:
 		e.warnOnPath(l.Name, s, "tier.limit", e.d.displayName(t.Of)+"超过这一档的上限以后没有别的一档接着审批，数目大的反而少了审批",
 			"请去掉上限，或者紧接着上限再加一档")
@@ -255,7 +255,7 @@ func (e *explorer) isLeftEmpty(name string, values Values) bool {
 	}
 	isUnasked := func(source string) bool {
 		o := cmp.Or(e.d.Field(source), &Field{})
-		return !values.Hold(o.When) || o.At != "" && values.Get(o.At).Is == ""
+		return !values.Hold(o.When) || (o.At != "" && values.Get(o.At).Is == "")
 	}
 	return f != nil && values.Get(name).Is == "" && f.Type != procedure.FieldYes && f.Type != procedure.FieldChoices &&
 		!slices.ContainsFunc(e.conditions, asksForAny) && !slices.ContainsFunc(e.d.withSources([]string{name}), isUnasked)

@@ -102,7 +102,7 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 }
 
 func (e *explorer) reportMissingValue(l Line, name string) {
-	if l.Wait != nil || l.Ask != nil && l.Ask.Due == name {
+	if l.Wait != nil || (l.Ask != nil && l.Ask.Due == name) {
 		e.addFlaw("wait.undated", "到这里时，%s可能没有填，也就没有日期", e.d.displayName(name))
 		return
 	}
@@ -274,7 +274,7 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 			switch {
 			case e.d.isLater(f.At, stage) || !form.Hold(f.When):
 				values = []Value{{}}
-			case f.At == stage || f.At == "" && e.d.Stage(stage).Corrects || e.d.Stage(stage).rewrites(f.Name):
+			case f.At == stage || (f.At == "" && e.d.Stage(stage).Corrects) || e.d.Stage(stage).rewrites(f.Name):
 				values = e.sampleFieldValues(f, form)
 			default:
 				values = []Value{old.Get(f.Name)}

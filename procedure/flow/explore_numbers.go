@@ -217,7 +217,8 @@ func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch
 		return []testBranch{{s.WithBounds(v, n, math.MaxInt64), true}, {s.WithBounds(v, 0, max(n, 0)-1), false}}
 	}
 	base := at(t.Share.Of)
-	q, some := solver.AtLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict), s.WithBounds(base, 1, math.MaxInt64)
+	q := solver.AtLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict)
+	some := s.WithBounds(base, 1, math.MaxInt64)
 	return []testBranch{{some.WithRule(q), true}, {some.WithRule(q.Negate()), false}, {s.WithBounds(base, 0, 0), false}} // no share of a zero base is reached
 }
 
@@ -267,7 +268,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 		now := func(values []int64) []int64 {
 			values = slices.Clone(values)
 			for v, c := range chosen {
-				if c.later || !c.free && c.value == missing {
+				if c.later || (!c.free && c.value == missing) {
 					values[v] = missing
 				}
 			}
@@ -328,7 +329,7 @@ func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) 
 func (g *group) unusualnessScore(values []int64) (n int) {
 	for v, value := range values {
 		if f := g.fields[v]; f.Computed == nil || g.d.hasUnmodelledSource(f) {
-			n += countTrue(value == missing, value == missing || value == 0 && !f.ForStaff(), value != g.usualValue(v, values))
+			n += countTrue(value == missing, value == missing || (value == 0 && !f.ForStaff()), value != g.usualValue(v, values))
 		}
 	}
 	return n
@@ -361,7 +362,7 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 	for v, f := range g.fields {
 		slots[v].value = missing
 		switch {
-		case f.Computed != nil && (e.d.isLater(f.At, stage) || e.d.isComputedAt(f, stage) && form.Hold(f.When)):
+		case f.Computed != nil && (e.d.isLater(f.At, stage) || (e.d.isComputedAt(f, stage) && form.Hold(f.When))):
 			slots[v] = e.computedSlot(g, f, form, stage)
 		case e.d.isLater(f.At, stage):
 			if slices.Contains(e.tested, f.Name) {
@@ -369,7 +370,7 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 				slots[v] = fieldSlot{free: true, validated: true, later: true, optional: (f.Optional || len(f.When) > 0 || skippable) && (!slices.Contains(e.summands, f.Name) || len(f.When) > 0)}
 			}
 		case !form.Hold(f.When):
-		case f.At == stage || f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects || e.d.Stage(stage).rewrites(f.Name):
+		case f.At == stage || (f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects) || e.d.Stage(stage).rewrites(f.Name):
 			slots[v] = fieldSlot{free: true, validated: true, optional: f.Optional && e.isRelevant(f.Name) && !slices.Contains(e.summands, f.Name)}
 		default:
 			slots[v].value = old.Get(f.Name).number()

@@ -36,7 +36,7 @@ func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 		return slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name })
 	}
 	isFulfilled := func(name string) bool {
-		return (l.Ask != nil || l.Show != nil || l.Open != nil) && e.d.isLater(name, l.Name) || isReopened(name)
+		return ((l.Ask != nil || l.Show != nil || l.Open != nil) && e.d.isLater(name, l.Name)) || isReopened(name)
 	}
 	if isReopened(v.consent) {
 		v.consent = ""
@@ -64,7 +64,7 @@ func (e *explorer) noteRewinds(s state) {
 	for i, visit := range s.Path {
 		before := len(read)
 		for _, input := range visit.Inputs {
-			if e.d.isFiledField(input.Name) || input.Name == string(procedure.AtCommunities) && e.d.Concerned != "" {
+			if e.d.isFiledField(input.Name) || (input.Name == string(procedure.AtCommunities) && e.d.Concerned != "") {
 				read = appendMissing(read, input.Name)
 			}
 		}
@@ -204,7 +204,7 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 // checkQuotedRefusal adds a flaw if a document names a refuser or a reason, although no refusal stands and no end turns the case down.
 func (e *explorer) checkQuotedRefusal(l Line, v verdict) {
 	for _, name := range l.Issue.variables() {
-		if name != CaseRefuser && name != CaseReason || len(v.refusals)+len(v.returns) > 0 {
+		if (name != CaseRefuser && name != CaseReason) || len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
 		if end := e.d.endAfterDocuments(l); end == nil || !end.turnsDown() {
@@ -238,7 +238,7 @@ func (e *explorer) addRefusalsAround(l Line, v verdict) verdict {
 // The lines after l cannot test these, because they know only the answers of the lane that has left.
 func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 	for i, list := range l.Lists() {
-		if !e.judges || i == own && l.Each == nil {
+		if !e.judges || (i == own && l.Each == nil) {
 			continue
 		}
 		lane := flattenLines(list)

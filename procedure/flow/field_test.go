@@ -170,7 +170,8 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		}
 		want, got := map[string]bool{}, map[string]bool{}
 		for set := range 1 << 6 {
-			if chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool { return set>>(c.Title[0]-'0')&1 == 0 }); allowed(chosen) {
+			chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool { return set>>(c.Title[0]-'0')&1 == 0 })
+			if allowed(chosen) {
 				want[outcome(f.valueOfChoices(chosen))] = true
 			}
 		}

@@ -85,7 +85,8 @@ func (d *Definition) NameLines() {
 	for _, l := range lines {
 		for l.Name == "" {
 			n++
-			if name := fmt.Sprint("line", n); !slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name }) {
+			name := fmt.Sprint("line", n)
+			if !slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name }) {
 				l.Name = name
 			}
 		}

@@ -37,7 +37,8 @@ func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any
 	if err != nil {
 		return nil, err
 	}
-	if parser, ok := reflect.New(t).Interface().(encoding.TextUnmarshaler); ok && parser.UnmarshalText([]byte(text)) != nil {
+	parser, ok := reflect.New(t).Interface().(encoding.TextUnmarshaler)
+	if ok && parser.UnmarshalText([]byte(text)) != nil {
 		return nil, lineError(n.Line, "%s 不能写 %.20q", at.key, text)
 	}
 	return r.readEnum(n, text, t, at)
@@ -85,7 +86,8 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 		return nil, lineError(n.Line, "%s 的数字太大", at.key)
 	}
 	value := number.Num().Int64()
-	if least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64); err == nil && value < least && (value != 0 || !isOmittable(at.tag)) {
+	least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64)
+	if err == nil && value < least && (value != 0 || !isOmittable(at.tag)) {
 		return nil, lineError(n.Line, "%s 至少是 %d", at.key, least)
 	}
 	if most, err := strconv.ParseInt(at.tag.Get("maximum"), 10, 64); err == nil && value > most {
@@ -103,7 +105,7 @@ func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 	case tag != "!!int" && tag != "!!float":
 		at.tag = `text:"lines"`
 		return r.readText(n, at)
-	case len(n.Value) > 1 && n.Value[0] == '0' || len(n.Value) > 15 || tag == "!!float":
+	case (len(n.Value) > 1 && n.Value[0] == '0') || len(n.Value) > 15 || tag == "!!float":
 		return nil, lineError(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号", at.key)
 	}
 	return r.readInteger(n, at)
@@ -131,7 +133,8 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	}
 	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
 		name := strings.TrimSpace(strings.Trim(written, "{}｛｝"))
-		if f := findFirst(r.fields, func(f Field) bool { return f.Title == name }); f != nil && namePattern.MatchString(f.Name) {
+		f := findFirst(r.fields, func(f Field) bool { return f.Title == name })
+		if f != nil && namePattern.MatchString(f.Name) {
 			return "{" + f.Name + "}"
 		}
 		if namePattern.MatchString(foldText(name)) {
@@ -179,12 +182,13 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 		t, codes = reflect.TypeFor[procedure.Where](), []string{"initiator", "district", "streets", "communities"}
 	}
 	words := func(code string) []string { return chineseWordsFor(reflect.ValueOf(code).Convert(t).Interface()) }
-	if code := findFirst(codes, func(code string) bool {
+	code := findFirst(codes, func(code string) bool {
 		return code == foldText(text) || slices.Contains(words(code), strings.TrimSpace(text))
-	}); code != nil {
+	})
+	if code != nil {
 		return *code, nil
 	}
-	if at.tag.Get("enum") == "" || text == "" && isOmittable(at.tag) && !isList(at) {
+	if at.tag.Get("enum") == "" || (text == "" && isOmittable(at.tag) && !isList(at)) {
 		return text, nil
 	}
 	return "", r.errorAt(n, "%s 不能写 %.20q，可以写：%s", at.key, text, joinWords(codes, func(code string) string {

@@ -28,19 +28,19 @@ type typo struct {
 const keyPattern = `((?:^[\s-]*|[{,，]\s*)[A-Za-z_]+)`
 
 var typos = []typo{
-	{regexp.MustCompile(`^([ -]*)\t+`), "$1  ", "缩进用了制表符（Tab），请改用空格"},
-	{regexp.MustCompile(`^([ -]*|.*[a-z]:|.*, ?)[\x{3000}\x{a0}]+`), "$1 ", "有全角空格或者从网页复制来的空格，请改用半角空格"},
-	{regexp.MustCompile(keyPattern + `\s*：`), "$1: ", "用了全角冒号“：”，请改成半角冒号，后面空一格"},
-	{regexp.MustCompile(`[，、；](\s*(?:[A-Za-z_]+\s*[:：]|[{"]))|([}\]"])[，、]\s*$`), "$2, $1", "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”"},
-	{regexp.MustCompile(keyPattern + `:(\S)`), "$1: $2", "冒号后面少了一个空格"},
-	{regexp.MustCompile(`^(\s*)(?:-([^\s-])|[－—–])`), "$1- $2", "列表的每一项以半角的“-”开头，后面要空一格"},
-	{regexp.MustCompile(`([:,\[-]\s*)｛`), "$1{", "用了全角括号“｛”，请改成半角的 { }"},
-	{regexp.MustCompile(`｝(\s*(?:[,\]}]|$))`), "}$1", "用了全角括号“｝”，请改成半角的 { }"},
-	{regexp.MustCompile(`(:\s*)[［【]`), "$1[", "用了全角的方括号，请改成半角的 [ ]"},
-	{regexp.MustCompile(`[］】](\s*(?:[,}]|$))`), "]$1", "用了全角的方括号，请改成半角的 [ ]"},
-	{regexp.MustCompile(`^([^"]*)"([^"]*)$`), "$1$2", "引号不成对，前后都要用半角引号"},
-	{regexp.MustCompile(`(: [^"'{\[,]*)\{\w+\}`), "${1}x", "文字里有 { }，请给整段文字加上半角引号"},
-	{regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `), "$1", "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行"},
+	{pattern: regexp.MustCompile(`^([ -]*)\t+`), repair: "$1  ", says: "缩进用了制表符（Tab），请改用空格"},
+	{pattern: regexp.MustCompile(`^([ -]*|.*[a-z]:|.*, ?)[\x{3000}\x{a0}]+`), repair: "$1 ", says: "有全角空格或者从网页复制来的空格，请改用半角空格"},
+	{pattern: regexp.MustCompile(keyPattern + `\s*：`), repair: "$1: ", says: "用了全角冒号“：”，请改成半角冒号，后面空一格"},
+	{pattern: regexp.MustCompile(`[，、；](\s*(?:[A-Za-z_]+\s*[:：]|[{"]))|([}\]"])[，、]\s*$`), repair: "$2, $1", says: "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”"},
+	{pattern: regexp.MustCompile(keyPattern + `:(\S)`), repair: "$1: $2", says: "冒号后面少了一个空格"},
+	{pattern: regexp.MustCompile(`^(\s*)(?:-([^\s-])|[－—–])`), repair: "$1- $2", says: "列表的每一项以半角的“-”开头，后面要空一格"},
+	{pattern: regexp.MustCompile(`([:,\[-]\s*)｛`), repair: "$1{", says: "用了全角括号“｛”，请改成半角的 { }"},
+	{pattern: regexp.MustCompile(`｝(\s*(?:[,\]}]|$))`), repair: "}$1", says: "用了全角括号“｝”，请改成半角的 { }"},
+	{pattern: regexp.MustCompile(`(:\s*)[［【]`), repair: "$1[", says: "用了全角的方括号，请改成半角的 [ ]"},
+	{pattern: regexp.MustCompile(`[］】](\s*(?:[,}]|$))`), repair: "]$1", says: "用了全角的方括号，请改成半角的 [ ]"},
+	{pattern: regexp.MustCompile(`^([^"]*)"([^"]*)$`), repair: "$1$2", says: "引号不成对，前后都要用半角引号"},
+	{pattern: regexp.MustCompile(`(: [^"'{\[,]*)\{\w+\}`), repair: "${1}x", says: "文字里有 { }，请给整段文字加上半角引号"},
+	{pattern: regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `), repair: "$1", says: "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行"},
 }
 
 // typoIn returns a Chinese message about the first typing mistake that a line of the file seems to have, or "".
@@ -57,7 +57,7 @@ func isInvisible(r rune) bool {
 	isControl := unicode.IsControl(r) && r != '\n' && r != '\t'
 	isSeparatorOrOverride := r >= 0x2028 && r <= 0x202e
 	isIsolate := r >= 0x2066 && r <= 0x2069
-	isEncodingMark := r == 0xfeff || r >= utf8.RuneError && r <= 0xffff
+	isEncodingMark := r == 0xfeff || (r >= utf8.RuneError && r <= 0xffff)
 	return isControl || isSeparatorOrOverride || isIsolate || isEncodingMark
 }
 
@@ -112,7 +112,7 @@ func syntaxError(lines []string, failure error) error {
 			repaired := slices.Clone(lines)
 			repaired[i] = t.pattern.ReplaceAllString(lines[i], t.repair)
 			// The line after the error is a suspect only if its repair leaves no error at all.
-			if _, err := parseYAMLDocuments(repaired); err == nil || i <= last && err.Error() != failure.Error() {
+			if _, err := parseYAMLDocuments(repaired); err == nil || (i <= last && err.Error() != failure.Error()) {
 				return lineError(i+1, "%s", t.says)
 			}
 			tried++

@@ -151,7 +151,7 @@ func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any,
 	switch kind := t.Kind(); {
 	case kind == reflect.Slice:
 		return r.readList(n, t.Elem(), at)
-	case kind != reflect.Struct && kind != reflect.Map || reflect.PointerTo(t).Implements(textUnmarshaler):
+	case (kind != reflect.Struct && kind != reflect.Map) || reflect.PointerTo(t).Implements(textUnmarshaler):
 		return r.readScalar(n, t, at)
 	case n.Kind != yaml.MappingNode:
 		return nil, r.errorAt(n, "%s 的内容应写成“名称: 内容”%s", at.key, describeKeys(t))
@@ -238,7 +238,9 @@ func slotOfMember(key *yaml.Node, owner reflect.Type, fields []reflect.StructFie
 		return nil, slot
 	}
 
-	slot.key, slot.tag, slot.owner = f.Name, f.Tag, owner
+	slot.key = f.Name
+	slot.tag = f.Tag
+	slot.owner = owner
 	isEmbedded := len(f.Index) != 1 // the numbers of an embedded ratio are no amounts
 	switch {
 	case owner == reflect.TypeFor[Computed]() || owner == reflect.TypeFor[Band](): // a band's value is one of the field
@@ -271,7 +273,7 @@ func isOmittable(tag reflect.StructTag) bool { return strings.Contains(tag.Get("
 
 // isRequired reports whether a file must give f: it is not omittable, and is or contains an enumeration. Check reports other omissions.
 func isRequired(f reflect.StructField) bool {
-	return !isOmittable(f.Tag) && (f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String || slices.ContainsFunc(jsonFields(f.Type), isRequired))
+	return !isOmittable(f.Tag) && ((f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String) || slices.ContainsFunc(jsonFields(f.Type), isRequired))
 }
 
 // describeKeys returns the end of an error message that lists the keys of a struct type; "" for any other type.

@@ -137,7 +137,7 @@ func (c *checker) checkFilerAsHolder(in listContext) {
 
 // checkLeaders checks that each leader of a stage's post is a person in charge of posts that can file, and that no post has two.
 func (c *checker) checkLeaders(w Who) {
-	if len(w.Leaders) > maxLeaders || len(w.Leaders) > 0 && (!isBuiltInPlace(w.At) || w.Person != nil || w.Everyone) {
+	if len(w.Leaders) > maxLeaders || (len(w.Leaders) > 0 && (!isBuiltInPlace(w.At) || w.Person != nil || w.Everyone)) {
 		c.addFlaw("seat.leaders", "由一个岗位办理的环节才能按分工找人，最多 %d 位", maxLeaders)
 		return
 	}
@@ -180,7 +180,7 @@ func (e *explorer) sampleFilers(old Values, stage string) (all []Values) {
 	}
 	for i, post := range posts {
 		isTested := slices.Contains(tested, post)
-		if slices.Contains(posts[:i], post) || other && !isTested {
+		if slices.Contains(posts[:i], post) || (other && !isTested) {
 			continue
 		}
 		other = other || !isTested

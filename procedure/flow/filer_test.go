@@ -36,7 +36,9 @@ func TestOnlyACoauthorsSilenceIsConsent(t *testing.T) {
 	t.Parallel()
 	flaws := func(coauthor bool, days int, decided bool) []string {
 		d, asked := newApplication(), newApproval("asked")
-		asked.Ask.Silence, asked.Ask.Coauthor, asked.Ask.Within = Onward, coauthor, []Period{{N: days, Unit: calendar.Workday}}
+		asked.Ask.Silence = Onward
+		asked.Ask.Coauthor = coauthor
+		asked.Ask.Within = []Period{{N: days, Unit: calendar.Workday}}
 		d.insert(map[bool]string{true: "review", false: "done"}[decided], asked)
 		return codes(Check(d).Flaws)
 	}

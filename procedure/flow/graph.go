@@ -36,7 +36,7 @@ func (c *graphBuilder) reduce(usual []string) {
 	c.branch()
 	chart.Complete(g)
 	for i, s := range g.Steps {
-		g.Steps[i].Exception = !s.Optional && !slices.Contains(usual, s.ID) || isException(g, s)
+		g.Steps[i].Exception = (!s.Optional && !slices.Contains(usual, s.ID)) || isException(g, s)
 	}
 }
 
@@ -61,7 +61,7 @@ func isException(g *procedure.Graph, s procedure.GraphStep) bool {
 	}
 	leadsBack := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == s.ID && e.Back })
 	leadsOn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == s.ID && !e.Back && !fails(*g.Step(e.To)) })
-	return fails(s) || leadsBack && !leadsOn
+	return fails(s) || (leadsBack && !leadsOn)
 }
 
 // graphBuilder collects the steps and edges of a definition.
@@ -120,7 +120,7 @@ func (c *graphBuilder) detachChanges() {
 		}
 		own := slices.DeleteFunc(reachFrom(l.Name, c.g.Edges), func(id string) bool { return slices.Contains(ofOrder, id) })
 		for i, s := range c.g.Steps {
-			c.g.Steps[i].Optional = s.Optional || s.Kind == procedure.StepTask && slices.Contains(own, s.ID)
+			c.g.Steps[i].Optional = s.Optional || (s.Kind == procedure.StepTask && slices.Contains(own, s.ID))
 		}
 		c.g.Steps = slices.DeleteFunc(c.g.Steps, func(s procedure.GraphStep) bool { return !s.Optional && slices.Contains(own, s.ID) })
 		c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return slices.Contains(own, e.From) })
@@ -194,7 +194,7 @@ func (c *graphBuilder) addLine(l Line, next string) {
 	case l.Go != "":
 		branch(l.Go)
 	default: // a day may have passed, and a linked case may end at once
-		onward.Passes = l.Show == nil && l.Open == nil || l.Open != nil && l.Open.Who == nil || step.Kind == stepAuto
+		onward.Passes = (l.Show == nil && l.Open == nil) || (l.Open != nil && l.Open.Who == nil) || step.Kind == stepAuto
 		chart.AddEdge(c.g, onward)
 	}
 	if l.Call != nil {
@@ -226,13 +226,17 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	phase := c.phase
 	switch {
 	case l.Ask != nil:
-		s.Kind, s.Title, s.Stages = procedure.StepTask, l.Ask.Title, []string{l.Name}
+		s.Kind = procedure.StepTask
+		s.Title = l.Ask.Title
+		s.Stages = []string{l.Name}
 		s.Who, phase = cmp.Or(l.Ask.System, joinWords(l.Ask.starters(), d.describePost)), l.Ask.phase()
 	case l.Open != nil:
 		s.Title, s.Waits = l.Open.Name(), []string{procedure.WaitChild}
 		s.Stages = []string{l.Name + procedure.ChildStartSuffix, l.Name + procedure.ChildFailedSuffix}
 		if l.Open.Who != nil {
-			s.Kind, s.Who, phase = procedure.StepTask, d.describePost(*l.Open.Who), l.Open.Name()
+			s.Kind = procedure.StepTask
+			s.Who = d.describePost(*l.Open.Who)
+			phase = l.Open.Name()
 		}
 	case l.Show != nil && l.Show.For != nil:
 		s.Title, s.Waits = "公示 "+l.Show.For.Length().String(), []string{DisplayClock(l.Name, nil) + "*"}
@@ -244,9 +248,13 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	case l.Every != nil:
 		s.Title, s.Waits = "每过 "+l.Every.Period.Length().String(), []string{l.Name}
 	case l.Phase != "":
-		s.Kind, s.Title, phase = stepAuto, d.describeLine(l), d.phaseOfExecution(l)
+		s.Kind = stepAuto
+		s.Title = d.describeLine(l)
+		phase = d.phaseOfExecution(l)
 	case l.End != nil && len(l.When) == 0:
-		s.Kind, s.Title, s.States = procedure.StepEnd, l.End.State.Ending(), []procedure.CaseState{l.End.State}
+		s.Kind = procedure.StepEnd
+		s.Title = l.End.State.Ending()
+		s.States = []procedure.CaseState{l.End.State}
 		if l.End.State == procedure.Completed {
 			s.Title = "办结"
 		}
@@ -365,7 +373,7 @@ func (d *Definition) lineAfterObjections(display Line, next string) string {
 // mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the fields of its filing.
 func (d *Definition) mayBe(tests []Test, wanted bool) procedure.CaseTest {
 	comesLater := func(name string) bool {
-		return name != CaseFiler && (!d.isFiledField(name) || d.Field(name).Computed != nil && !d.isComputedFromFiling(name))
+		return name != CaseFiler && (!d.isFiledField(name) || (d.Field(name).Computed != nil && !d.isComputedFromFiling(name)))
 	}
 	if len(tests) == 0 || slices.ContainsFunc(namesIn(tests...), comesLater) {
 		return nil

@@ -38,7 +38,7 @@ func (d *Definition) assume(p passage, tests []Test, holds bool) passage {
 func (c *graphBuilder) branch() {
 	c.g.Edges = nil
 	for _, e := range c.exits {
-		if from := c.g.Step(e.From); e.From == "" || from != nil && !from.Optional {
+		if from := c.g.Step(e.From); e.From == "" || (from != nil && !from.Optional) {
 			c.arrival[[2]string{e.From, e.To}] = c.approach(c.leave(e))
 		}
 	}
@@ -68,7 +68,7 @@ func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 	}
 	mayChange := func(read string) bool {
 		f := c.d.Field(read)
-		return read == e.From || c.d.isUpdatable(read) || l.Ask.rewrites(read) || f != nil && f.At == e.From
+		return read == e.From || c.d.isUpdatable(read) || l.Ask.rewrites(read) || (f != nil && f.At == e.From)
 	}
 	if l != nil && l.Every == nil && (l.Ask == nil || !l.Ask.Corrects) && !slices.ContainsFunc(namesIn(l.When...), mayChange) {
 		p.known = append(p.known, claim{c.d.simplifyTests(l.When), true})
@@ -85,7 +85,7 @@ func (c *graphBuilder) returnsToAsker(e procedure.GraphEdge) bool {
 	from, to := c.d.Stage(e.From), c.d.Stage(e.To)
 	asksToo := func(o procedure.GraphEdge) bool { return o.To == e.From && o.From != e.To }
 	return from != nil && to != nil && slices.ContainsFunc(to.Answers, func(a Answer) bool {
-		return a.Then == e.From && (a.Aside || from.Corrects && !slices.ContainsFunc(c.exits, asksToo))
+		return a.Then == e.From && (a.Aside || (from.Corrects && !slices.ContainsFunc(c.exits, asksToo)))
 	})
 }
 
@@ -96,7 +96,9 @@ func (c *graphBuilder) approach(p passage) string {
 		return ""
 	}
 	if p.seen[p.edge.To] > maxVisits {
-		p.edge.Applies, p.known, p.words = nil, nil, ""
+		p.edge.Applies = nil
+		p.known = nil
+		p.words = ""
 	}
 	l := c.forkOf(p.edge.To)
 	if l == nil {

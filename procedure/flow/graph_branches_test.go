@@ -198,7 +198,7 @@ func TestAFaultyDraftHasAPicture(t *testing.T) {
 	d := &Definition{Order: []Line{{Name: "both", Side: []Lane{{Do: []Line{astray}}, {}}}}}
 	p := d.Picture()
 	require.Equal(t, "a", p.Graph.Step("a_supply").Line)
-	require.Subset(t, p.Openings, []Opening{{"@start", "both", nil}, {"both", "a", new(0)}, {"both", "@unfinished", new(1)}, {"a", "@unfinished", nil}})
+	require.Subset(t, p.Openings, []Opening{{From: "@start", To: "both", List: nil}, {From: "both", To: "a", List: new(0)}, {From: "both", To: "@unfinished", List: new(1)}, {From: "a", To: "@unfinished", List: nil}})
 
 	require.Empty(t, orderWithSum(Line{Name: "circle", Go: "circle"}).Picture().Graph.Edges)
 	require.Nil(t, orderWithSum(stageWhen("a"), stageWhen("a")).Picture())

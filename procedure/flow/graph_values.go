@@ -82,7 +82,7 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 		}
 	}
 	skipsForm := func(code procedure.Answer) bool { return stage.Answer(code) == nil || stage.Answer(code).SkipsForm }
-	isAsked := f.At == "" && d.Triage == "" || stage != nil && f.At == p.edge.From && !slices.ContainsFunc(p.edge.Answers, skipsForm)
+	isAsked := (f.At == "" && d.Triage == "") || (stage != nil && f.At == p.edge.From && !slices.ContainsFunc(p.edge.Answers, skipsForm))
 	if !isAsked || !f.isMandatory() || len(f.When) > 0 {
 		named = append(named, "")
 	}

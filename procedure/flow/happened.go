@@ -80,9 +80,9 @@ func (f Field) endsFixedPeriod() bool {
 // is taken for a meeting if it asks for a past day, or if it can refuse and otherwise only reports that it was held.
 func (d *Definition) recordsOutsideAct(l Line, a Answer) bool {
 	isWork := func(a Answer) bool {
-		return a.Means == MeansDone || a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal()
+		return a.Means == MeansDone || (a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal())
 	}
 	isMeeting := slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name && f.Happened != "" }) ||
-		a.Means == MeansRefusal && isWork(l.Ask.Answers[0])
+		(a.Means == MeansRefusal && isWork(l.Ask.Answers[0]))
 	return (isWork(a) || isMeeting) && !l.Ask.Corrects && !a.Aside && !a.SkipsForm
 }

@@ -335,7 +335,8 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 		r.addError("form.unit", f, "社区只能为自己发起")
 	}
 	if f.Name == r.Definition.Concerned {
-		if err := r.checkWithinStreet(ctx, f, slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return !slices.Contains(known, code) })); err != nil {
+		err := r.checkWithinStreet(ctx, f, slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return !slices.Contains(known, code) }))
+		if err != nil {
 			return err
 		}
 	}

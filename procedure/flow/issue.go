@@ -199,7 +199,7 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
 		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
-			return slices.Contains(d.quotedStages(*l), list[answered].Name) || filled && slices.ContainsFunc(l.Issue.variables(), d.isPrivate)
+			return slices.Contains(d.quotedStages(*l), list[answered].Name) || (filled && slices.ContainsFunc(l.Issue.variables(), d.isPrivate))
 		})
 	})
 }

@@ -57,7 +57,7 @@ func (d *Definition) areParallel(a, b string) bool {
 
 // hasSets reports whether l is an `each` line with fields or a separate `every` line, which store their fields per unit or period.
 func (d *Definition) hasSets(l Line) bool {
-	return l.Every != nil && l.Every.Separate || l.Each != nil && len(d.fieldsIn(l)) > 0
+	return (l.Every != nil && l.Every.Separate) || (l.Each != nil && len(d.fieldsIn(l)) > 0)
 }
 
 // fieldsIn returns the fields that the stages within a line ask for.
@@ -142,7 +142,7 @@ func (d *Definition) EmptyLaneValues() Values {
 
 // InitialLaneValues returns empty values for the lane fields within and after l, to reset them as l begins; nil if l has no lane fields.
 func (d *Definition) InitialLaneValues(l Line) Values {
-	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || l.Every != nil && !l.Every.Separate {
+	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || (l.Every != nil && !l.Every.Separate) {
 		return nil
 	}
 	return d.emptyLaneValues(func(f Field) bool { return d.isLater(f.At, l.Name) })
@@ -162,7 +162,8 @@ func (d *Definition) Own(stage string, form Values) Values {
 
 // dropLaterValues returns known with the lane fields of the stages after stage emptied, for when stage submits its form again.
 func (d *Definition) dropLaterValues(known Values, stage string) Values {
-	if empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.isLater(f.At, stage) }); empty != nil {
+	empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.isLater(f.At, stage) })
+	if empty != nil {
 		return known.With(empty...)
 	}
 	return known
@@ -187,7 +188,8 @@ type Cell struct {
 func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts) {
 	scope := d.Scope(stage)
 	s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool {
-		if of := d.unitsField(c.Stage); of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.Set.Unit }) {
+		of := d.unitsField(c.Stage)
+		if of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.Set.Unit }) {
 			return true
 		}
 		return (c.Stage == stage || d.isLater(c.Stage, stage)) && scope.SharedSet(d.Scope(c.Stage), set).Covers(c.Set)

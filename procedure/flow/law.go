@@ -104,7 +104,7 @@ func newLegalRules(t *Definition) *legalRules {
 			add(&w.failures, l.Name)
 			add(&w.lines, l.Name)
 		}
-		if l.Open != nil && l.Open.Fixed || slices.ContainsFunc(t.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
+		if (l.Open != nil && l.Open.Fixed) || slices.ContainsFunc(t.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
 			add(&w.lines, l.Name)
 			if l.Show != nil {
 				add(&w.displays, l.Name)
@@ -157,8 +157,14 @@ func (c *comparison) checkFieldKept(f Field) {
 	}
 	// All else is compared as a whole, so that whatever the format gains is guarded too.
 	want := f
-	want.Name, want.Title, want.Help, want.Choices, want.Ahead = mine.Name, mine.Title, mine.Help, mine.Choices, mine.Ahead
-	want.At, want.Within, want.When = c.names[f.At], c.names[f.Within], mine.When
+	want.Name = mine.Name
+	want.Title = mine.Title
+	want.Help = mine.Help
+	want.Choices = mine.Choices
+	want.Ahead = mine.Ahead
+	want.At = c.names[f.At]
+	want.Within = c.names[f.Within]
+	want.When = mine.When
 	want.Computed = c.names.translateComputed(f.Computed)
 	if f.endsFixedPeriod() && mine.op() == OpAfter && isNeverShorter(*mine.Computed.Period, *f.Computed.Period) {
 		want.Computed.Period = mine.Computed.Period
@@ -217,7 +223,7 @@ func (c *comparison) checkLineKept(l Line) {
 	t, mine := c.template, c.d.Line(c.names[l.Name])
 	c.at = Flaw{Line: c.names[l.Name], Message: t.displayName(l.Name)}
 	if mine == nil || !sameTests(c.names.translateTests(l.When), mine.When) || !c.keepsPeriods(l, *mine) || !l.Open.isKeptBy(mine.Open) ||
-		l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until] {
+		(l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until]) {
 		c.addFlaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.describeCondition(l.When)+t.describeLine(l))
 		return
 	}
@@ -229,7 +235,7 @@ func (c *comparison) checkLineKept(l Line) {
 		f, ours := t.Field(name), c.names[name]
 		figure := f != nil && (f.isNumeric() || f.Type == procedure.FieldDate)
 		switch {
-		case l.Show == nil || !figure && !slices.Contains(c.fields, name) || ours == "":
+		case l.Show == nil || (!figure && !slices.Contains(c.fields, name)) || ours == "":
 		case !slices.Contains(mine.neededNames(), ours):
 			c.addFlaw("fixed", "这是法律规定要公布的，正文里须写上%s", c.d.displayName(ours))
 		case c.d.Field(ours) != nil && c.d.Field(ours).emptyText() != "" && f.emptyText() == "":
@@ -245,7 +251,7 @@ func (c *comparison) keepsPeriods(l, mine Line) bool {
 		return true
 	}
 	return slices.EqualFunc(theirs, ours, func(p, o Period) bool {
-		long := p.Length() == o.Length() || (l.Show != nil || l.Wait != nil) && isNeverShorter(o, p)
+		long := p.Length() == o.Length() || ((l.Show != nil || l.Wait != nil) && isNeverShorter(o, p))
 		return sameTests(c.names.translateTests(p.When), o.When) && (long || !p.Fixed)
 	})
 }
@@ -253,7 +259,7 @@ func (c *comparison) keepsPeriods(l, mine Line) bool {
 // isNeverShorter reports whether the period p is at least as long as least, on whichever day they begin.
 func isNeverShorter(p, least Period) bool {
 	days := map[calendar.Unit]int{calendar.Workday: 1, calendar.Month: 28, calendar.Year: 365}[p.Unit]
-	return p.Unit == least.Unit && p.N >= least.N || least.Unit == calendar.Day && p.N*days >= least.N
+	return (p.Unit == least.Unit && p.N >= least.N) || (least.Unit == calendar.Day && p.N*days >= least.N)
 }
 
 // sameTests reports whether two lists of tests are equal, ignoring Fixed.

@@ -18,7 +18,7 @@ func applicableRules(d *Definition) (all []*legalRules) {
 		if l.template.Template == d.Template {
 			all = append(all, l)
 		}
-		if n := resemblance(l.template, d); n > most || n > 0 && n == most && l.template.Template == d.Template {
+		if n := resemblance(l.template, d); n > most || (n > 0 && n == most && l.template.Template == d.Template) {
 			best, most = l, n
 		}
 	}
@@ -64,7 +64,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 	for _, byName := range []bool{false, true} {
 		for _, f := range template.Form {
 			for _, o := range d.Form {
-				pair(f.Name, o.Name, f.Title == o.Title || byName && f.Name == o.Name)
+				pair(f.Name, o.Name, f.Title == o.Title || (byName && f.Name == o.Name))
 			}
 		}
 	}

@@ -32,7 +32,7 @@ func (c *comparison) checkOrderKept() {
 			decided = append(decided, name)
 		}
 	}
-	o := orderCheck{c, newGraph(c.template, decided), newGraph(c.d, c.names.translateLines(decided))}
+	o := orderCheck{comparison: c, theirs: newGraph(c.template, decided), ours: newGraph(c.d, c.names.translateLines(decided))}
 	for _, s := range c.meetings {
 		o.checkNoticeIsImmediate(s)
 	}
@@ -56,7 +56,8 @@ func (o orderCheck) countingStages() []string {
 	all := slices.Clone(o.votes)
 	for _, l := range o.template.Lines() {
 		for _, t := range o.template.testsOf(*l) {
-			if f := o.template.Field(t.Of); t.Share != nil && f.Type == procedure.FieldNumber && !slices.Contains(all, f.At) {
+			f := o.template.Field(t.Of)
+			if t.Share != nil && f.Type == procedure.FieldNumber && !slices.Contains(all, f.At) {
 				all = append(all, f.At)
 			}
 		}
@@ -84,14 +85,16 @@ func (o orderCheck) listGuards() (all [][]string) {
 // searchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says whether
 // returns and corrections are followed too.
 func (g *graph) searchAvoiding(from string, guard []string, returns bool) searchResult {
-	return g.search(from, func(a arc) bool { return a.done && slices.Contains(guard, a.from.line.Name) || a.returns && !returns })
+	return g.search(from, func(a arc) bool {
+		return (a.done && slices.Contains(guard, a.from.line.Name)) || (a.returns && !returns)
+	})
 }
 
 // searchWithoutTest returns the vertices reachable after the line from without passing the line named test or taking any of the
 // conditional jumps in all, whose order thus does not matter. It follows returns and corrections only if from is empty.
 func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
 	return g.search(from, func(a arc) bool {
-		return a.from.line.Name == test || a.done && slices.Contains(all, a.from.line.Name) || a.returns && from != ""
+		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) || (a.returns && from != "")
 	})
 }
 
@@ -105,7 +108,8 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 		if failed {
 			return true // the next vote is an origin itself
 		}
-		allowed, found = o.theirs.searchWithoutTest(r.from, r.guard[0], o.failures), o.ours.searchWithoutTest(from, guard[0], o.ourFailures())
+		allowed = o.theirs.searchWithoutTest(r.from, r.guard[0], o.failures)
+		found = o.ours.searchWithoutTest(from, guard[0], o.ourFailures())
 	}
 	possible := o.theirs.searchAvoiding(r.from, nil, true)
 	for _, v := range found.order {
@@ -228,7 +232,8 @@ func (o orderCheck) checkHandoverEnds() {
 		}
 		guard := o.names.translateLines(slices.Compact(stages))
 		for _, l := range o.d.Lines() {
-			if theirs := o.names.templateName(l.Name); theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
+			theirs := o.names.templateName(l.Name)
+			if theirs == "" || early.find(theirs) != nil || slices.Contains(guard, l.Name) {
 				continue
 			}
 			found := o.ours.search(l.Name, func(a arc) bool { return slices.Contains(guard, a.from.line.Name) })
@@ -252,7 +257,8 @@ func (o orderCheck) checkNoFalseSuccess() {
 	before := o.ours.searchAvoiding("", anew, true)
 	for _, from := range o.ourFailures() {
 		for _, v := range o.ours.searchAvoiding(from, anew, true).order {
-			if l := v.line; l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
+			l := v.line
+			if l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
 				o.locateAtLine(*l)
 				o.addFlaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”", successWords.FindString(l.Show.Title+"\n"+l.Show.Text))
 			}

@@ -44,7 +44,8 @@ func disguised(t *testing.T, d *Definition) *Definition {
 		ReplaceAllStringFunc(text, func(found string) string {
 			parts := wordPattern.FindAllStringIndex(found, -1)
 			for i, at := range slices.Backward(parts) {
-				if name := found[at[0]:at[1]]; (i > 0 || found[0] == '{') && (d.Field(name) != nil || d.Line(name) != nil) {
+				name := found[at[0]:at[1]]
+				if (i > 0 || found[0] == '{') && (d.Field(name) != nil || d.Line(name) != nil) {
 					found = found[:at[0]] + "x_" + found[at[0]:]
 				}
 			}
@@ -80,85 +81,85 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		template, name, says string
 		change               func(*Definition)
 	}{
-		{"fund", "defeat leads on", afterFailure, func(d *Definition) { d.Line("rethink").Go = "review" }},
-		{"fund", "no quorum leads on", afterFailure, shortcut("inquorate", "review")},
-		{"fund", "no quorum returns forward", afterFailure, func(d *Definition) { d.Stage("inquorate").Back = []string{"review"} }},
-		{"fund", "no quorum lapses forward", afterFailure, func(d *Definition) { d.Stage("inquorate").Silence = "plan" }},
-		{"fund", "no quorum completes", afterFailure, end("other", procedure.Completed, "inquorate")},
-		{"fund", "a test leads on", afterFailure, func(d *Definition) { d.Line("few_ayes").Go = "review" }},
-		{"fund", "the district's quorum leads on", afterFailure, func(d *Definition) { d.Line("few_councillors").Go = "review" }},
-		{"fund", "counted again without a meeting", afterFailure, shortcut("inquorate", "count")},
-		{"fund", "returned to be counted again", afterFailure, func(d *Definition) { d.Stage("inquorate").Back = []string{"count"} }},
-		{"fund", "the old day announced again", afterFailure, shortcut("inquorate", "summons")},
-		{"fund", "a correction opens the count again", afterFailure, func(d *Definition) {
+		{template: "fund", name: "defeat leads on", says: afterFailure, change: func(d *Definition) { d.Line("rethink").Go = "review" }},
+		{template: "fund", name: "no quorum leads on", says: afterFailure, change: shortcut("inquorate", "review")},
+		{template: "fund", name: "no quorum returns forward", says: afterFailure, change: func(d *Definition) { d.Stage("inquorate").Back = []string{"review"} }},
+		{template: "fund", name: "no quorum lapses forward", says: afterFailure, change: func(d *Definition) { d.Stage("inquorate").Silence = "plan" }},
+		{template: "fund", name: "no quorum completes", says: afterFailure, change: end("other", procedure.Completed, "inquorate")},
+		{template: "fund", name: "a test leads on", says: afterFailure, change: func(d *Definition) { d.Line("few_ayes").Go = "review" }},
+		{template: "fund", name: "the district's quorum leads on", says: afterFailure, change: func(d *Definition) { d.Line("few_councillors").Go = "review" }},
+		{template: "fund", name: "counted again without a meeting", says: afterFailure, change: shortcut("inquorate", "count")},
+		{template: "fund", name: "returned to be counted again", says: afterFailure, change: func(d *Definition) { d.Stage("inquorate").Back = []string{"count"} }},
+		{template: "fund", name: "the old day announced again", says: afterFailure, change: shortcut("inquorate", "summons")},
+		{template: "fund", name: "a correction opens the count again", says: afterFailure, change: func(d *Definition) {
 			d.Form = append(d.Form, Field{Name: "note", Title: "备注", Type: procedure.FieldText})
 			d.Line("summons").Show.Text += "{note}"
 			d.Stage("inquorate").Corrects = true
 		}},
-		{"fund", "a second vote without a meeting", "不经过「召集会议」", shortcut("excess", "count")},
-		{"fund", "defeat is not published", afterFailure, func(d *Definition) { d.Line("few_ayes").Go = "rethink" }},
-		{"fund", "defeat ends the case at once", kept, func(d *Definition) { d.Line("few_ayes").Go, d.Line("few_ayes").End = "", d.Line("dropped").End }},
-		{"fund", "defeat is published as success", "不能写“方案通过”", func(d *Definition) { d.Line("defeat").Show.Text = d.Line("resolution").Show.Text }},
-		{"fund", "tests skipped", "的判断", shortcut("count", "review")},
-		{"fund", "one test skipped", "的判断", shortcut("count", "few_delegates")},
-		{"fund", "tests after the publication", "的判断", moveLine("few_ayes", "record")},
-		{"fund", "the district's quorum after the publication", "的判断", moveLine("few_councillors", "record")},
-		{"fund", "vote skipped", "不能绕过", shortcut("shortlist", "review")},
-		{"fund", "no notice", kept, func(d *Definition) { d.remove("summons") }},
-		{"fund", "no wait", kept, func(d *Definition) { d.remove("until_vote") }},
-		{"fund", "notice skipped", "不能绕过", shortcut("convene", "until_vote")},
-		{"fund", "notice after the wait", "不够法定的天数", moveLine("summons", "count")},
-		{"fund", "notice held up", "不够法定的天数", func(d *Definition) { d.insert("summons", ask("more")) }},
-		{"fund", "notice without the day", "须写上「表决日期」", func(d *Definition) { d.Line("summons").Show.Text = "{budget}" }},
-		{"fund", "decision without the meeting", "须写上「由哪个会议表决」", func(d *Definition) {
+		{template: "fund", name: "a second vote without a meeting", says: "不经过「召集会议」", change: shortcut("excess", "count")},
+		{template: "fund", name: "defeat is not published", says: afterFailure, change: func(d *Definition) { d.Line("few_ayes").Go = "rethink" }},
+		{template: "fund", name: "defeat ends the case at once", says: kept, change: func(d *Definition) { d.Line("few_ayes").Go, d.Line("few_ayes").End = "", d.Line("dropped").End }},
+		{template: "fund", name: "defeat is published as success", says: "不能写“方案通过”", change: func(d *Definition) { d.Line("defeat").Show.Text = d.Line("resolution").Show.Text }},
+		{template: "fund", name: "tests skipped", says: "的判断", change: shortcut("count", "review")},
+		{template: "fund", name: "one test skipped", says: "的判断", change: shortcut("count", "few_delegates")},
+		{template: "fund", name: "tests after the publication", says: "的判断", change: moveLine("few_ayes", "record")},
+		{template: "fund", name: "the district's quorum after the publication", says: "的判断", change: moveLine("few_councillors", "record")},
+		{template: "fund", name: "vote skipped", says: "不能绕过", change: shortcut("shortlist", "review")},
+		{template: "fund", name: "no notice", says: kept, change: func(d *Definition) { d.remove("summons") }},
+		{template: "fund", name: "no wait", says: kept, change: func(d *Definition) { d.remove("until_vote") }},
+		{template: "fund", name: "notice skipped", says: "不能绕过", change: shortcut("convene", "until_vote")},
+		{template: "fund", name: "notice after the wait", says: "不够法定的天数", change: moveLine("summons", "count")},
+		{template: "fund", name: "notice held up", says: "不够法定的天数", change: func(d *Definition) { d.insert("summons", ask("more")) }},
+		{template: "fund", name: "notice without the day", says: "须写上「表决日期」", change: func(d *Definition) { d.Line("summons").Show.Text = "{budget}" }},
+		{template: "fund", name: "decision without the meeting", says: "须写上「由哪个会议表决」", change: func(d *Definition) {
 			d.Line("resolution").Show.Text = "{vote_day}{members}{present}{ayes}{budget}"
 		}},
-		{"fund", "day skipped", "不能绕过", func(d *Definition) { shortcut("convene", "")(d); d.Stage("convene").Answers[1].SkipsForm = true }},
-		{"fund", "numbers skipped", "不能绕过", func(d *Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true }},
-		{"fund", "a test for one meeting only", kept, func(d *Definition) {
+		{template: "fund", name: "day skipped", says: "不能绕过", change: func(d *Definition) { shortcut("convene", "")(d); d.Stage("convene").Answers[1].SkipsForm = true }},
+		{template: "fund", name: "numbers skipped", says: "不能绕过", change: func(d *Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true }},
+		{template: "fund", name: "a test for one meeting only", says: kept, change: func(d *Definition) {
 			d.Line("few_ayes").When = append(d.Line("few_ayes").When, Test{Of: "body", Is: []string{"居民会议"}})
 		}},
-		{"fund", "day left unset", "不能绕过", func(d *Definition) { d.Stage("convene").Silence = Onward }},
-		{"fund", "wait skipped", "不能绕过", func(d *Definition) {
+		{template: "fund", name: "day left unset", says: "不能绕过", change: func(d *Definition) { d.Stage("convene").Silence = Onward }},
+		{template: "fund", name: "wait skipped", says: "不能绕过", change: func(d *Definition) {
 			d.insert("until_vote", Line{Name: "hurry", When: []Test{{Of: "body", Is: []string{"居民会议"}}}, Go: "count"})
 		}},
-		{"fund", "wait under a condition", kept, func(d *Definition) { d.Line("until_vote").When = []Test{{Of: "body", Is: []string{"居民会议"}}} }},
-		{"fund", "wait for an hour", kept, func(d *Definition) {
+		{template: "fund", name: "wait under a condition", says: kept, change: func(d *Definition) { d.Line("until_vote").When = []Test{{Of: "body", Is: []string{"居民会议"}}} }},
+		{template: "fund", name: "wait for an hour", says: kept, change: func(d *Definition) {
 			d.Line("until_vote").Wait.Until, d.Line("until_vote").Wait.For = "", &Period{N: 1, Unit: calendar.Hour}
 		}},
-		{"fund", "one day ahead", "不能缩短", func(d *Definition) { d.Field("vote_day").Ahead.N = 1 }},
-		{"fund", "not ahead", "不能缩短", func(d *Definition) { d.Field("vote_day").Ahead = nil }},
-		{"fund", "day set earlier", guarded, func(d *Definition) { d.Field("vote_day").At = "shortlist" }},
-		{"fund", "meeting optional", guarded, func(d *Definition) { d.Field("body").Optional = true }},
-		{"fund", "more ayes than present", guarded, func(d *Definition) { d.Field("ayes").Within = "" }},
-		{"fund", "members capped", guarded, func(d *Definition) { d.Field("members").Most = 9 }},
-		{"fund", "members as money", guarded, func(d *Definition) { d.Field("members").Type = procedure.FieldMoney }},
-		{"fund", "titles swapped", guarded, func(d *Definition) {
+		{template: "fund", name: "one day ahead", says: "不能缩短", change: func(d *Definition) { d.Field("vote_day").Ahead.N = 1 }},
+		{template: "fund", name: "not ahead", says: "不能缩短", change: func(d *Definition) { d.Field("vote_day").Ahead = nil }},
+		{template: "fund", name: "day set earlier", says: guarded, change: func(d *Definition) { d.Field("vote_day").At = "shortlist" }},
+		{template: "fund", name: "meeting optional", says: guarded, change: func(d *Definition) { d.Field("body").Optional = true }},
+		{template: "fund", name: "more ayes than present", says: guarded, change: func(d *Definition) { d.Field("ayes").Within = "" }},
+		{template: "fund", name: "members capped", says: guarded, change: func(d *Definition) { d.Field("members").Most = 9 }},
+		{template: "fund", name: "members as money", says: guarded, change: func(d *Definition) { d.Field("members").Type = procedure.FieldMoney }},
+		{template: "fund", name: "titles swapped", says: guarded, change: func(d *Definition) {
 			d.Field("members").Title, d.Field("present").Title = d.Field("present").Title, d.Field("members").Title
 		}},
-		{"fund", "a meeting without a quorum", "没有到会人数的要求", addMeeting("楼长会")},
-		{"fund", "the district's quorum removed", "没有到会人数的要求", func(d *Definition) { d.remove("few_councillors") }},
-		{"fund", "a meeting named like the law's", "不能加", addMeeting("居民会议（简化）")},
-		{"fund", "half is enough", kept, func(d *Definition) { d.Line("few_ayes").When[0].Share.Strict = false }},
-		{"fund", "display of one day", kept, func(d *Definition) { d.Line("resolution").Show.For.N = 1 }},
-		{"fund", "display of 15 hours", kept, func(d *Definition) { d.Line("resolution").Show.For.Unit = calendar.Hour }},
-		{"fund", "display skipped", "不能绕过", shortcut("review", "record")},
-		{"fund", "display cut short by a lane", "不能放进", func(d *Definition) {
+		{template: "fund", name: "a meeting without a quorum", says: "没有到会人数的要求", change: addMeeting("楼长会")},
+		{template: "fund", name: "the district's quorum removed", says: "没有到会人数的要求", change: func(d *Definition) { d.remove("few_councillors") }},
+		{template: "fund", name: "a meeting named like the law's", says: "不能加", change: addMeeting("居民会议（简化）")},
+		{template: "fund", name: "half is enough", says: kept, change: func(d *Definition) { d.Line("few_ayes").When[0].Share.Strict = false }},
+		{template: "fund", name: "display of one day", says: kept, change: func(d *Definition) { d.Line("resolution").Show.For.N = 1 }},
+		{template: "fund", name: "display of 15 hours", says: kept, change: func(d *Definition) { d.Line("resolution").Show.For.Unit = calendar.Hour }},
+		{template: "fund", name: "display skipped", says: "不能绕过", change: shortcut("review", "record")},
+		{template: "fund", name: "display cut short by a lane", says: "不能放进", change: func(d *Definition) {
 			shown := *d.Line("resolution")
 			*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{ask("more")}}}}
 			shortcut("more", "record")(d)
 		}},
-		{"deliberation", "another kind of meeting", "不能加", addMeeting("楼长会")},
-		{"deliberation", "defeat leads on", afterFailure, shortcut("defeated", "plan")},
-		{"deliberation", "defeat becomes agreement", afterFailure, shortcut("defeated", "study")},
-		{"deliberation", "defeat is handed over as completed", afterFailure, shortcut("defeated", "handed")},
-		{"deliberation", "nothing published", "不能绕过", shortcut("study", "agreement")},
-		{"deliberation", "result not published", "不能绕过", shortcut("judge", "archive")},
-		{"deliberation", "giving up not published", "不能绕过", shortcut("carry", "stopped")},
-		{"matching", "result not published", "不能绕过", shortcut("strike", "done")},
-		{"matching", "completed at the other end", "不能绕过", shortcut("strike", "referred")},
-		{"matching", "completed at the other end, without a phase", "不能绕过", func(d *Definition) { d.remove("running"); shortcut("strike", "referred")(d) }},
-		{"matching", "completed at a new end", "不能绕过", end("other", procedure.Completed, "strike")},
+		{template: "deliberation", name: "another kind of meeting", says: "不能加", change: addMeeting("楼长会")},
+		{template: "deliberation", name: "defeat leads on", says: afterFailure, change: shortcut("defeated", "plan")},
+		{template: "deliberation", name: "defeat becomes agreement", says: afterFailure, change: shortcut("defeated", "study")},
+		{template: "deliberation", name: "defeat is handed over as completed", says: afterFailure, change: shortcut("defeated", "handed")},
+		{template: "deliberation", name: "nothing published", says: "不能绕过", change: shortcut("study", "agreement")},
+		{template: "deliberation", name: "result not published", says: "不能绕过", change: shortcut("judge", "archive")},
+		{template: "deliberation", name: "giving up not published", says: "不能绕过", change: shortcut("carry", "stopped")},
+		{template: "matching", name: "result not published", says: "不能绕过", change: shortcut("strike", "done")},
+		{template: "matching", name: "completed at the other end", says: "不能绕过", change: shortcut("strike", "referred")},
+		{template: "matching", name: "completed at the other end, without a phase", says: "不能绕过", change: func(d *Definition) { d.remove("running"); shortcut("strike", "referred")(d) }},
+		{template: "matching", name: "completed at a new end", says: "不能绕过", change: end("other", procedure.Completed, "strike")},
 	} {
 		t.Run(c.template+" "+c.name, func(t *testing.T) {
 			t.Parallel()

@@ -40,7 +40,7 @@ func (c *checker) checkStageHolder(s *Stage, in listContext) {
 		c.addFlaw("seat.leader", "请选择发起人的科室负责人（office）或者分管领导（superior）")
 	case w.Role.IsOffice():
 		c.addFlaw("seat.office", "没有%s时由谁办理，请选一个岗位，不能选科室", w.Leader.Title())
-	case where != procedure.AtInitiator && where != procedure.AtStreets || w.Everyone || w.Person != nil || len(w.Units) > 0:
+	case (where != procedure.AtInitiator && where != procedure.AtStreets) || w.Everyone || w.Person != nil || len(w.Units) > 0:
 		c.addFlaw("seat.leader", "%s是一个人，只能在发起单位或者所在街道里找", w.Leader.Title())
 	case w.Role != "" || where == procedure.AtStreets || c.d.Public: // the filer's own unit has a head at every level
 		c.checkWho(c.d.postOf(w), in)

@@ -42,13 +42,16 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 			return ""
 		}
 	}
-	expenses, receipts := first("expenses", "", "deputy_approves", "chief_approves"),
-		`"receipts":[{"day":"2026-11-02","item":"纸","amount":150000},{"day":"2026-11-03","item":"笔","amount":%d}]`
+	expenses := first("expenses", "", "deputy_approves", "chief_approves")
+	receipts := `"receipts":[{"day":"2026-11-02","item":"纸","amount":150000},{"day":"2026-11-03","item":"笔","amount":%d}]`
 	relief := first("relief", "inquiry", "small", "large")
 	means, income := first("subsistence", "means", "excess"), `"heads":1,"standard":80000,"verified":%d`
-	admit, counts := first("membership", "admit", "few_attending", "few_in_favour"), `"entitled":20,"attending":%d,"in_favour":%d`
-	party, members := first("resolution", "party_meeting", "few_members", "few_members_agree"), `"party_all":30,"party_present":%d,"party_ayes":%d`
-	forum, heads := first("resolution", "decide", "few_residents", "few_delegates", "few_agree"), `"forum":%q,"forum_all":60,"forum_present":%d,"forum_ayes":%d`
+	admit := first("membership", "admit", "few_attending", "few_in_favour")
+	counts := `"entitled":20,"attending":%d,"in_favour":%d`
+	party := first("resolution", "party_meeting", "few_members", "few_members_agree")
+	members := `"party_all":30,"party_present":%d,"party_ayes":%d`
+	forum := first("resolution", "decide", "few_residents", "few_delegates", "few_agree")
+	heads := `"forum":%q,"forum_all":60,"forum_present":%d,"forum_ayes":%d`
 	for i, row := range [][2]string{
 		{expenses(receipts, 50_000), "deputy_approves"}, {expenses(receipts, 50_001), "chief_approves"},
 		{relief(`"amount":200000`), "small"}, {relief(`"amount":200001`), "large"},
@@ -67,7 +70,7 @@ func TestTemplatesComputeTheirAmounts(t *testing.T) {
 	for _, row := range []struct {
 		years, days int // before today
 		amount      any
-	}{{80, -1, nil}, {80, 0, int64(10_000)}, {85, -1, int64(10_000)}, {85, 0, int64(20_000)}, {100, -1, int64(20_000)}, {100, 0, int64(600_000)}} {
+	}{{years: 80, days: -1, amount: nil}, {years: 80, days: 0, amount: int64(10_000)}, {years: 85, days: -1, amount: int64(10_000)}, {years: 85, days: 0, amount: int64(20_000)}, {years: 100, days: -1, amount: int64(20_000)}, {years: 100, days: 0, amount: int64(600_000)}} {
 		card := identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
 		require.Equal(t, row.amount, readAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).derived["amount"], row)
 	}

@@ -55,12 +55,12 @@ func TestTheMatterLeadsWithWhoHowMuchAndWhen(t *testing.T) {
 		form, gist string
 		facts      []string
 	}{
-		{`{"sort": "病假", "first": "2026-09-08", "last": "2026-09-08", "days": 1, "half": "上午", "urgent": false}`,
-			"丁一，2026年9月8日，上午", []string{"丁一", "2026年9月8日", "上午", "病假"}},
-		{`{"first": "2026-09-08", "last": "2026-09-10", "days": 3, "fare": 30000, "urgent": true}`,
-			"丁一，2026年9月8日至9月10日，路费 300 元", []string{"丁一", "300 元", "2026年9月8日至9月10日", "3", "是"}},
-		{`{"first": "2026-09-08", "wage": 500000, "advance": 10000}`,
-			"丁一，开始日期 2026年9月8日", []string{"丁一", "100 元", "2026年9月8日"}},
+		{form: `{"sort": "病假", "first": "2026-09-08", "last": "2026-09-08", "days": 1, "half": "上午", "urgent": false}`,
+			gist: "丁一，2026年9月8日，上午", facts: []string{"丁一", "2026年9月8日", "上午", "病假"}},
+		{form: `{"first": "2026-09-08", "last": "2026-09-10", "days": 3, "fare": 30000, "urgent": true}`,
+			gist: "丁一，2026年9月8日至9月10日，路费 300 元", facts: []string{"丁一", "300 元", "2026年9月8日至9月10日", "3", "是"}},
+		{form: `{"first": "2026-09-08", "wage": 500000, "advance": 10000}`,
+			gist: "丁一，开始日期 2026年9月8日", facts: []string{"丁一", "100 元", "2026年9月8日"}},
 	} {
 		require.Equal(t, c.gist, p.Gist("请假", by, []byte(c.form)))
 		source, err := p.Procedure.ReadMatterSource([]byte(c.form), nil)

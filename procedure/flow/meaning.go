@@ -77,7 +77,7 @@ func (d *Definition) borrowMeanings() {
 
 // findUndeclared returns an error for the first answer without a meaning in a file whose format requires one, or nil.
 func (d *Definition) findUndeclared() error {
-	if d.Format < meaningsFormat || d.Street != nil && !d.needsMeanings() {
+	if d.Format < meaningsFormat || (d.Street != nil && !d.needsMeanings()) {
 		return nil
 	}
 	for _, l := range d.Lines() {
@@ -147,7 +147,7 @@ func containsAny(text string, words ...string) bool {
 // canAgree reports whether a stage has an answer that consents, or one without a declared meaning whose code is Agree.
 func (s *Stage) canAgree() bool { return slices.ContainsFunc(s.Answers, Answer.agrees) }
 
-func (a Answer) agrees() bool { return a.isConsent() || a.Means == "" && a.Answer == procedure.Agree }
+func (a Answer) agrees() bool { return a.isConsent() || (a.Means == "" && a.Answer == procedure.Agree) }
 
 // decidesCase reports whether an answer of the stage is about the application. The answers of a consultation are only opinions, and
 // one that settles a request is about that. Where meanings are guessed, so are all other answers of its stage.
@@ -163,7 +163,7 @@ func (s *Stage) decidesCase(a Answer) bool {
 
 // settlesRequest reports whether an answer grants more time, or sends the case back from a detour.
 func (a Answer) settlesRequest() bool {
-	return a.Then == Back || a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
+	return a.Then == Back || (a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend }))
 }
 
 // leadsToRefusal reports whether an answer ends the case, possibly after documents, with the application turned down.
@@ -227,7 +227,7 @@ func (c *checker) checkWaivers(l Line) {
 // warnAboutMisleadingLabels warns of a button that reads as a refusal although the case goes on as after consent.
 func (c *checker) warnAboutMisleadingLabels(l Line) {
 	for _, a := range l.Ask.Answers {
-		goesOn := a.Means == MeansConsent || a.Means == MeansDone && a.Then == ""
+		goesOn := a.Means == MeansConsent || (a.Means == MeansDone && a.Then == "")
 		if goesOn && a.readsAsRefusal() && l.Ask.decidesCase(a) {
 			c.addWarning("answer.label", "「%s」读起来是不同意，它的含义却是「%s」，办件会照常往下办。请核对", a.Label, a.Means.Title())
 		}

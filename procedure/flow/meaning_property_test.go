@@ -80,60 +80,60 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 		name, code string
 		plant      func(w *drafter)
 	}{
-		{"a refusal goes on", "refusal.ignored", func(w *drafter) { w.pickApproval().Answers[1].Then = "" }},
-		{"a refusal goes on where time can be granted", "refusal.ignored", func(w *drafter) {
+		{name: "a refusal goes on", code: "refusal.ignored", plant: func(w *drafter) { w.pickApproval().Answers[1].Then = "" }},
+		{name: "a refusal goes on where time can be granted", code: "refusal.ignored", plant: func(w *drafter) {
 			w.d.insert("pay", newApproval("last"))
 			w.d.Stage("last").Answers[1].Then = ""
 			grantTime(w.d, "last")
 		}},
-		{"a refusal jumps ahead", "refusal.ignored", func(w *drafter) {
+		{name: "a refusal jumps ahead", code: "refusal.ignored", plant: func(w *drafter) {
 			w.pickApproval().Answers[1].Then = []string{"pay", "archive", "done"}[w.IntN(3)]
 		}},
-		{"a refusal leads to work that goes on", "refusal.ignored", func(w *drafter) {
+		{name: "a refusal leads to work that goes on", code: "refusal.ignored", plant: func(w *drafter) {
 			tell := newWork("tell")
 			tell.Ask.Answers[0].Then, w.pickApproval().Answers[1].Then = "done", "tell"
 			w.d.Order = append(w.d.Order, tell)
 		}},
-		{"a return jumps ahead", "return.ignored", func(w *drafter) {
+		{name: "a return jumps ahead", code: "return.ignored", plant: func(w *drafter) {
 			s := w.pickApproval()
 			s.Answers[1].Means, s.Answers[1].Then = MeansReturn, "archive"
 		}},
-		{"consent leads to the refusal", "consent.rejected", func(w *drafter) {
+		{name: "consent leads to the refusal", code: "consent.rejected", plant: func(w *drafter) {
 			w.d.insert("pay", newApproval("last"))
 			w.d.Stage("last").Answers[0].Then = "rejected"
 		}},
-		{"one amount passes all approvals", "consent.missing", func(w *drafter) {
+		{name: "one amount passes all approvals", code: "consent.missing", plant: func(w *drafter) {
 			gap := 100 + w.Int64N(500_000)
 			for _, name := range w.approvals {
 				l := w.d.Line(name)
 				l.When = append(l.When, Test{Of: "amount", MoreThan: &gap, Or: []Test{{Of: "amount", AtLeast: &gap, Not: true}}})
 			}
 		}},
-		{"a jump passes all approvals", "consent.missing", func(w *drafter) {
+		{name: "a jump passes all approvals", code: "consent.missing", plant: func(w *drafter) {
 			w.d.insert(w.d.Order[0].Name, Line{Name: "jump", When: []Test{{Of: "minor", Is: []string{Yes}}}, Go: "pay"})
 		}},
-		{"nobody consents", "consent.missing", func(w *drafter) {
+		{name: "nobody consents", code: "consent.missing", plant: func(w *drafter) {
 			for _, name := range w.approvals {
 				w.d.Stage(name).Answers[0].Means = MeansDone
 			}
 		}},
-		{"the resident consents", "consent.own", func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" }},
-		{"a correction follows the payment", "pays.twice", func(w *drafter) { w.d.Stage("archive").Supplement = &Supplement{} }},
-		{"a refusal leads back, and is then passed over", "refusal.ignored", func(w *drafter) {
+		{name: "the resident consents", code: "consent.own", plant: func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" }},
+		{name: "a correction follows the payment", code: "pays.twice", plant: func(w *drafter) { w.d.Stage("archive").Supplement = &Supplement{} }},
+		{name: "a refusal leads back, and is then passed over", code: "refusal.ignored", plant: func(w *drafter) {
 			last := newApproval("last")
 			last.When, last.Ask.Answers[1].Then = []Test{{Of: "last", Is: []string{string(procedure.Object)}, Not: true}}, "again"
 			w.d.insert("pay", newWork("again"))
 			w.d.insert("pay", last)
 		}},
-		{"a refused change keeps its update", "change.refused", func(w *drafter) {
+		{name: "a refused change keeps its update", code: "change.refused", plant: func(w *drafter) {
 			approval := approveChange(addChange(w.d))
 			approval.Answers[1].Then = []string{"", "resumed"}[w.IntN(2)]
 			w.d.Stage("changed").Answers[0].Means = []Meaning{MeansDone, MeansConsent}[w.IntN(2)]
 		}},
-		{"an approval gives the reason of a refusal", "text.refusal", func(w *drafter) {
+		{name: "an approval gives the reason of a refusal", code: "text.refusal", plant: func(w *drafter) {
 			w.d.Line("done").End.Letter = &ClosingLetter{Text: variableFor([]string{CaseReason, CaseRefuser}[w.IntN(2)])}
 		}},
-		{"a return leads before the payment", "pays.twice", func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} }},
+		{name: "a return leads before the payment", code: "pays.twice", plant: func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} }},
 	}
 	for seed := range uint64(40) {
 		require.Empty(t, Check(newDrafter(seed).d).Flaws, "seed %d", seed)

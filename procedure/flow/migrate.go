@@ -118,7 +118,7 @@ func (m *migrator) checkCase(form Refit) {
 func (m *migrator) requireFields(stage string) {
 	for _, f := range m.next.Form {
 		switch missing := slices.Contains(m.missing, f.Name); {
-		case f.At != stage || !missing && m.old.Field(f.Name) != nil || !m.next.mentions(f.Name):
+		case f.At != stage || (!missing && m.old.Field(f.Name) != nil) || !m.next.mentions(f.Name):
 		case !missing:
 			m.addNote("新增的「%s」本件没有填，按没有填办理", f.Title)
 		case f.Computed != nil:

@@ -113,7 +113,7 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return ""
 	case !private && len(next.Only) > 0:
 		return "新版把「" + f.Title + "」改成了保密栏目，在办的没有按保密保存"
-	case private && (len(next.Only) == 0 || next.Shared != "" && next.Shared != f.Shared):
+	case private && (len(next.Only) == 0 || (next.Shared != "" && next.Shared != f.Shared)):
 		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
 		return "新版改了保密栏目是否长期保存"
@@ -142,7 +142,7 @@ func describeNewReaders(from, to *Definition) (all []string) {
 		isSame := l.Ask != nil && old != nil && equalJSON(old.starters(), l.Ask.starters()) && equalJSON(from.Seat(old.Who), to.Seat(l.Ask.Who))
 		fields := slices.DeleteFunc(slices.Clone(to.Form), func(f Field) bool {
 			was := from.Field(f.Name)
-			return was == nil || !slices.Contains(f.Only, l.Name) || isSame && slices.Contains(was.Only, l.Name)
+			return was == nil || !slices.Contains(f.Only, l.Name) || (isSame && slices.Contains(was.Only, l.Name))
 		})
 		if len(fields) > 0 {
 			all = append(all, joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」能看到保密的"+QuoteTitles(fields))
@@ -154,8 +154,18 @@ func describeNewReaders(from, to *Definition) (all []string) {
 // comparablePart returns f with only the settings that must be equal in both versions of a migration. It clears the texts, and the
 // limits, choices and readers, which are checked separately.
 func (f Field) comparablePart() Field {
-	f.Title, f.Help, f.Optional, f.Choices, f.When, f.Only, f.Shared = "", "", false, nil, nil, nil, ""
-	f.Most, f.Least, f.Within, f.Ahead, f.Happened = 0, 0, "", nil, ""
+	f.Title = ""
+	f.Help = ""
+	f.Optional = false
+	f.Choices = nil
+	f.When = nil
+	f.Only = nil
+	f.Shared = ""
+	f.Most = 0
+	f.Least = 0
+	f.Within = ""
+	f.Ahead = nil
+	f.Happened = ""
 	return f
 }
 

@@ -146,8 +146,8 @@ func TestAMigrationOnlyExtendsADeadline(t *testing.T) {
 		daysAgo int
 		want    string
 	}{
-		{Period{N: 7, Unit: calendar.Workday}, 0, "2026-12-01"}, {Period{N: 2, Unit: calendar.Workday}, 0, "2026-11-27"},
-		{Period{N: 30, Unit: calendar.Day}, 0, "2026-11-27"}, {Period{N: 20, Unit: calendar.Workday}, 14, "2026-11-13"},
+		{next: Period{N: 7, Unit: calendar.Workday}, daysAgo: 0, want: "2026-12-01"}, {next: Period{N: 2, Unit: calendar.Workday}, daysAgo: 0, want: "2026-11-27"},
+		{next: Period{N: 30, Unit: calendar.Day}, daysAgo: 0, want: "2026-11-27"}, {next: Period{N: 20, Unit: calendar.Workday}, daysAgo: 14, want: "2026-11-13"},
 	} {
 		at := standing(old, nil)
 		deadline, err := cal.Deadline(friday.AddDate(0, 0, -c.daysAgo), calendar.Within(old.Stage("a").Within[0].Length()), nil)

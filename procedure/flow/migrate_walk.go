@@ -38,7 +38,8 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 		if t.Walk.IsOver(from) || t.findDone(current.Name) == nil {
 			m.refuse("本件正在流转，请稍后再试")
 		}
-		if target = slices.IndexFunc(to, func(l Line) bool { return counterpartIndex(from, to, l) == t.Walk.At }); target < 0 {
+		target = slices.IndexFunc(to, func(l Line) bool { return counterpartIndex(from, to, l) == t.Walk.At })
+		if target < 0 {
 			target = r.findNextStage(*current, to)
 		}
 	}
@@ -168,7 +169,7 @@ func (r *migrationWalk) pastResult(old Line) Result {
 	}
 	for _, f := range old.figureFields() {
 		v := known.Get(f.Name)
-		if unread := v.Name == "" || f.Name == old.Name+figureWinners && !r.old.ReadsWinners(old.Name); !unread {
+		if unread := v.Name == "" || (f.Name == old.Name+figureWinners && !r.old.ReadsWinners(old.Name)); !unread {
 			result.Learnt = append(result.Learnt, v)
 		} else if slices.Contains(r.next.usedNames(), f.Name) {
 			r.refuse("新版要用到「%s」，本件当时没有记下", f.Title)
@@ -396,7 +397,10 @@ func (l Line) kind() string {
 	if l.Ask != nil {
 		return "ask"
 	}
-	l.Name, l.When, l.Nonbinding, l.Unapproved = "", nil, "", ""
+	l.Name = ""
+	l.When = nil
+	l.Nonbinding = ""
+	l.Unapproved = ""
 	text := mustMarshal(l)
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
@@ -436,11 +440,17 @@ func (l Line) comparablePart() Line {
 		l.Every.Do, l.Every.Basis = nil, procedure.Basis{}
 	case l.Show != nil && l.Show.For != nil:
 		n := *l.Show
-		n.Title, n.Text, n.Signed, n.Basis, n.For = "", "", "", procedure.Basis{}, &Period{}
+		n.Title = ""
+		n.Text = ""
+		n.Signed = ""
+		n.Basis = procedure.Basis{}
+		n.For = &Period{}
 		l.Show = &n
 	case l.Wait != nil:
 		w := *l.Wait
-		w.Title, w.Basis, w.For = "", procedure.Basis{}, nil
+		w.Title = ""
+		w.Basis = procedure.Basis{}
+		w.For = nil
 		l.Wait = &w
 	}
 	return l
@@ -450,7 +460,14 @@ func (l Line) comparablePart() Line {
 func (s Stage) comparablePart() Stage {
 	s.Answers = []Answer{{Aside: s.hasDetour()}}
 	s.Within, s.Silence = make([]Period, min(len(s.Within), 1)), textIf(s.Silence != "", Onward)
-	s.Title, s.Does, s.Segment, s.Undated, s.Basis, s.Above, s.Back, s.Binding = "", "", "", "", procedure.Basis{}, nil, nil, false
+	s.Title = ""
+	s.Does = ""
+	s.Segment = ""
+	s.Undated = ""
+	s.Basis = procedure.Basis{}
+	s.Above = nil
+	s.Back = nil
+	s.Binding = false
 	s.Internal = false
 	return s
 }

@@ -124,7 +124,7 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 
 // checkWrittenText checks that a field of the child accepts a composed text.
 func (c *checker) checkWrittenText(text string, theirs childField) {
-	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" || theirs.widget != "" && theirs.widget != "textarea" {
+	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" || (theirs.widget != "" && theirs.widget != "textarea") {
 		c.addFlaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
 	} else if least := replaceVariables(text, func(string) string { return "某" }); !theirs.accepts(least) {
 		c.addFlaw("order.open", "带给它的「%s」的文字太长", theirs.Title)

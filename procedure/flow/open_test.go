@@ -78,8 +78,8 @@ func TestAChildsFormIsChecked(t *testing.T) {
 		value  any
 		fits   bool
 	}{
-		{"choice", "乙", true}, {"choice", "丙", false}, {"number", 100.0, true}, {"number", 101.0, false}, {"number", 1.5, false}, {"number", "1", false},
-		{"date", "2026-10-26", true}, {"date", "明天", false}, {"yes", false, true}, {"text", "", false}, {"text", []any{}, false}, {"choice", map[string]any{}, false},
+		{theirs: "choice", value: "乙", fits: true}, {theirs: "choice", value: "丙", fits: false}, {theirs: "number", value: 100.0, fits: true}, {theirs: "number", value: 101.0, fits: false}, {theirs: "number", value: 1.5, fits: false}, {theirs: "number", value: "1", fits: false},
+		{theirs: "date", value: "2026-10-26", fits: true}, {theirs: "date", value: "明天", fits: false}, {theirs: "yes", value: false, fits: true}, {theirs: "text", value: "", fits: false}, {theirs: "text", value: []any{}, fits: false}, {theirs: "choice", value: map[string]any{}, fits: false},
 	} {
 		flaws, _ := check(c.theirs, Open{Set: map[string]any{c.theirs: c.value}})
 		require.Equal(t, c.fits, flaws == nil, "%v", c)

@@ -29,7 +29,7 @@ func (d *Definition) fieldsOfPayer(types ...procedure.FieldType) []Field {
 	isPayment := func(a Answer) bool { return a.Pays || a.Answer == procedure.Paid }
 	fields := slices.DeleteFunc(d.formMembers(), func(f Field) bool {
 		return !slices.Contains(types, f.Type) || !slices.ContainsFunc(lines, func(l *Line) bool {
-			isEntered := d.isLater(l.Name, f.At) || f.At == l.Name && (f.Type == procedure.FieldMoney || f.isTitledAsPayee())
+			isEntered := d.isLater(l.Name, f.At) || (f.At == l.Name && (f.Type == procedure.FieldMoney || f.isTitledAsPayee()))
 			mayRead := len(f.Only) == 0 || slices.Contains(f.Only, l.Name) || f.At == l.Name
 			return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, isPayment) && isEntered && mayRead
 		})
@@ -58,7 +58,7 @@ func (d *Definition) possiblePayees() []string {
 	isText := func(f Field) bool { return f.Type == procedure.FieldText || f.Type == procedure.FieldRows }
 	hasPrivate := slices.ContainsFunc(fields, func(f Field) bool { return isText(f) && len(f.Only) > 0 && !d.Stage(f.At).recordsPayment() })
 	return slicex.FilterMap(fields, func(f Field) (string, bool) {
-		return f.Name, f.isTitledAsPayee() || isText(f) && (len(f.Only) > 0 || !hasPrivate)
+		return f.Name, f.isTitledAsPayee() || (isText(f) && (len(f.Only) > 0 || !hasPrivate))
 	})
 }
 
@@ -75,7 +75,7 @@ func (e *explorer) addRaisedFields(l Line, a Answer, raised []string) []string {
 		f := cmp.Or(e.d.Field(name), &Field{})
 		enters := f.At == l.Name && (isInterested || slices.ContainsFunc(e.d.Form, isEarlier))
 		corrects := l.Ask.Corrects && f.At == "" && e.d.isPrivate(name) && e.d.isFinalAmount(*f)
-		if f.Computed == nil && (enters || corrects || slices.Contains(a.Revises, name) || isInterested && slices.Contains(l.Ask.Updates, name)) {
+		if f.Computed == nil && (enters || corrects || slices.Contains(a.Revises, name) || (isInterested && slices.Contains(l.Ask.Updates, name))) {
 			raised = withName(raised, name)
 		}
 	}
@@ -104,7 +104,7 @@ func (e *explorer) entersAmount(l Line) bool {
 // warnOfSecondPayment warns if the stage l pays after another one, and the form has no second amount for it.
 func (e *explorer) warnOfSecondPayment(l Line, s state) {
 	payable := slices.DeleteFunc(slices.Clone(e.amounts), func(name string) bool {
-		return !e.d.isFinalAmount(*e.d.Field(name)) && e.d.Field(name).Computed == nil || e.d.Field(name).Within != ""
+		return (!e.d.isFinalAmount(*e.d.Field(name)) && e.d.Field(name).Computed == nil) || e.d.Field(name).Within != ""
 	})
 	if paid := s.verdict.paid; paid != "" && paid != l.Name && len(payable) < 2 && !e.d.isPeriodic(l) {
 		e.warnOnPath(l.Name, s, "pays.again", e.d.displayName(paid)+"已经付过，同一笔款在这里会再付一次",
@@ -132,13 +132,13 @@ func (e *explorer) isUncovered(name string, s state) bool {
 	isUncovered := func(other string) bool { return e.isUncovered(other, s) }
 	limits := func(t Test) bool {
 		isBelow := len(t.Is) == 0 && values.Get(t.Of).Is != "" && !values.meetsIgnoringNot(t)
-		return isBelow && slices.Contains(e.d.withSources([]string{t.Of}), name) || t.Share != nil && t.Share.Of == name && !isBelow
+		return (isBelow && slices.Contains(e.d.withSources([]string{t.Of}), name)) || (t.Share != nil && t.Share.Of == name && !isBelow)
 	}
 	isLimiting := func(l *Line) bool {
 		return e.d.isLater(l.Name, f.At) && slices.ContainsFunc(flattenTests(e.d.testsOf(*l)), limits)
 	}
 	switch {
-	case f == nil || f.Within != "" && !isUncovered(f.Within) || f.At != "" && slices.ContainsFunc(e.d.Lines(), isLimiting):
+	case f == nil || (f.Within != "" && !isUncovered(f.Within)) || (f.At != "" && slices.ContainsFunc(e.d.Lines(), isLimiting)):
 		return false
 	case f.op() == OpDifference:
 		return isUncovered(f.Computed.Of[0])
@@ -149,7 +149,7 @@ func (e *explorer) isUncovered(name string, s state) bool {
 // warnOfRequestedAmount warns if the line l is a letter of grant that states the requested amount, and not the one that an
 // earlier approval has set within it.
 func (e *explorer) warnOfRequestedAmount(l Line, s state) {
-	if l.Issue == nil || e.says[l.Name] != MeansConsent && e.says[l.Name] != mayGrant {
+	if l.Issue == nil || (e.says[l.Name] != MeansConsent && e.says[l.Name] != mayGrant) {
 		return
 	}
 	stated := e.d.withSources(l.Issue.variables())

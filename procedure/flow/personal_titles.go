@@ -38,7 +38,7 @@ func (f Field) describePersonalData() string {
 	is := func(types ...procedure.FieldType) bool { return slices.Contains(types, f.Type) }
 	title := warningInTitle.ReplaceAllString(f.Title, "")
 	holdsWords := is(procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldChoices, procedure.FieldYes)
-	holdsDigits := is(procedure.FieldText, procedure.FieldLong, procedure.FieldPhone) || is(procedure.FieldNumber) && f.Unit == ""
+	holdsDigits := is(procedure.FieldText, procedure.FieldLong, procedure.FieldPhone) || (is(procedure.FieldNumber) && f.Unit == "")
 	isOfBody := bodyTitle.MatchString(title) && !individualTitle.MatchString(title)
 	switch {
 	case holdsWords && illnessTitle.MatchString(title):
@@ -60,7 +60,7 @@ func (f Field) describePersonalData() string {
 // warnAboutOpenPersonalData warns of each field that seems to hold personal data, and that people who do not handle the case can read.
 func (c *checker) warnAboutOpenPersonalData() {
 	for _, f := range c.d.Form {
-		isProtected := len(f.Only) > 0 || c.d.Confined && !c.d.PublishesField(f.Name)
+		isProtected := len(f.Only) > 0 || (c.d.Confined && !c.d.PublishesField(f.Name))
 		kind := f.describePersonalData()
 		if isProtected || kind == "" {
 			continue

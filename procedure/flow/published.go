@@ -38,7 +38,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	p.Graph = d.Flowchart()
 	p.Schema = objectSchema(d.Name, d.formMembers(), d.TriagedFields()...)
 	p.UI = mustMarshal(d.layoutHints())
-	return &Published{&source, d, text, p}, nil
+	return &Published{Source: &source, Definition: d, Text: text, Procedure: p}, nil
 }
 
 // objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table. It does not require
@@ -116,7 +116,10 @@ func (d *Definition) layoutHints() map[string]any {
 	}
 	var sections []section
 	var brief, anywhere, needed []string
-	widgets, only, shared, when := map[string]string{}, map[string][]string{}, map[string]string{}, map[string]map[string]any{}
+	widgets := map[string]string{}
+	only := map[string][]string{}
+	shared := map[string]string{}
+	when := map[string]map[string]any{}
 	for _, f := range d.formMembers() {
 		title := d.Name
 		if s := d.Stage(f.At); s != nil {
@@ -135,7 +138,7 @@ func (d *Definition) layoutHints() map[string]any {
 				widgets[f.Name+"."+column.Name] = w
 			}
 		}
-		if f.Level == procedure.Community && (f.Name != d.Concerned || f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, isCommunityRole)) {
+		if f.Level == procedure.Community && (f.Name != d.Concerned || (f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, isCommunityRole))) {
 			anywhere = append(anywhere, f.Name) // the intake does not limit it to the filer's own
 		}
 		if len(f.Only) > 0 {
@@ -203,7 +206,8 @@ func (f Field) widget() string {
 
 // widget is Field.widget, except that a field which names a register's row gets the control that suggests existing names.
 func (d *Definition) widget(f Field) string {
-	if e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) }); e != nil && !f.hasChoices() {
+	e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) })
+	if e != nil && !f.hasChoices() {
 		return "register:" + e.Register
 	}
 	return f.widget()

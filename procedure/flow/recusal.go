@@ -32,7 +32,7 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
 		isFirstCheck := forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)
 		agreesAlone := agrees && !slices.ContainsFunc(p.Stages, other)
-		s.Judges = s.Judges || decides && !isFirstCheck || agreesAlone
+		s.Judges = s.Judges || (decides && !isFirstCheck) || agreesAlone
 		s.Screens = decides && (agrees || !slices.ContainsFunc(p.Stages[:i], outside))
 	}
 }
@@ -43,7 +43,7 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 	isIndependent := func(l *Line) bool {
 		s, _ := p.Stage(l.Name)
-		return l.Open != nil || asksConsent(l) && excludesFiler(*p, s)
+		return l.Open != nil || (asksConsent(l) && excludesFiler(*p, s))
 	}
 	for i, s := range slices.Backward(p.Stages) {
 		own := d.Stage(s.Name)
@@ -53,7 +53,7 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules && own.decidesCase(a) })
 		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Means == MeansConsent && own.decidesCase(a) })
 		updates := !own.Anytime && !own.Who.isFiler() && d.findUpdatedAmount(own) != nil
-		if overrules || updates || consents && d.canApproveAlone(s.Name, isIndependent) {
+		if overrules || updates || (consents && d.canApproveAlone(s.Name, isIndependent)) {
 			p.Stages[i].Judges = true
 		}
 	}
@@ -103,7 +103,7 @@ func markCallBacks(stages []procedure.Stage) {
 func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
-		return a.Then == Back || to != nil && to.Ask != nil && d.isLater(stage.Name, a.Then)
+		return a.Then == Back || (to != nil && to.Ask != nil && d.isLater(stage.Name, a.Then))
 	})
 }
 

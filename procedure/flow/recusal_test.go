@@ -18,16 +18,16 @@ func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 		followed bool // by another post
 		judges   bool
 	}{
-		"it can turn the application down":   {procedure.StreetOffice, approve, false, true},
-		"also before another post":           {procedure.StreetOffice, approve, true, true},
-		"it agrees and nobody else is asked": {procedure.StreetOffice, approve[:1], false, true},
-		"its refusal ends as completed":      {procedure.StreetOffice, []Answer{{Answer: "a1", Label: "批准"}, {Answer: "a2", Label: "不批准", Then: "told"}}, true, true},
-		"it chooses between two ends":        {procedure.StreetOffice, []Answer{{Answer: "a1", Label: "发放"}, {Answer: "a2", Label: "缓发", Then: "told"}}, false, true},
-		"it agrees under another code":       {procedure.StreetOffice, []Answer{{Answer: "a1", Label: "批准"}}, false, true},
-		"work that may be given up":          {procedure.StreetOffice, []Answer{work[0], {Answer: "a2", Label: "不再办理", Then: "told"}}, true, false},
-		"it is work":                         {procedure.StreetOffice, work, false, false},
-		"a community has the last word":      {procedure.CommunityDirector, approve, false, true},
-		"a community checks first":           {procedure.CommunityDirector, approve, true, false},
+		"it can turn the application down":   {post: procedure.StreetOffice, answers: approve, followed: false, judges: true},
+		"also before another post":           {post: procedure.StreetOffice, answers: approve, followed: true, judges: true},
+		"it agrees and nobody else is asked": {post: procedure.StreetOffice, answers: approve[:1], followed: false, judges: true},
+		"its refusal ends as completed":      {post: procedure.StreetOffice, answers: []Answer{{Answer: "a1", Label: "批准"}, {Answer: "a2", Label: "不批准", Then: "told"}}, followed: true, judges: true},
+		"it chooses between two ends":        {post: procedure.StreetOffice, answers: []Answer{{Answer: "a1", Label: "发放"}, {Answer: "a2", Label: "缓发", Then: "told"}}, followed: false, judges: true},
+		"it agrees under another code":       {post: procedure.StreetOffice, answers: []Answer{{Answer: "a1", Label: "批准"}}, followed: false, judges: true},
+		"work that may be given up":          {post: procedure.StreetOffice, answers: []Answer{work[0], {Answer: "a2", Label: "不再办理", Then: "told"}}, followed: true, judges: false},
+		"it is work":                         {post: procedure.StreetOffice, answers: work, followed: false, judges: false},
+		"a community has the last word":      {post: procedure.CommunityDirector, answers: approve, followed: false, judges: true},
+		"a community checks first":           {post: procedure.CommunityDirector, answers: approve, followed: true, judges: false},
 	} {
 		d := Definition{Starts: []procedure.Role{row.post}, Order: []Line{{Name: "first", Ask: &Stage{Who: Who{Role: row.post, At: "initiator"}, Answers: row.answers}}}}
 		if row.followed {

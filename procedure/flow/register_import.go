@@ -24,7 +24,8 @@ func (d *Definition) Registers() (all []Written) {
 		var fields, states []string
 		for _, step := range entries {
 			if step.Register == e.Register && d.hasColumns(step) && step.Fields[0] == e.Fields[0] {
-				fields, states = appendMissing(fields, step.Fields...), appendMissing(states, step.State, step.Otherwise)
+				fields = appendMissing(fields, step.Fields...)
+				states = appendMissing(states, step.State, step.Otherwise)
 			}
 		}
 		e.Fields, e.State = fields, ""

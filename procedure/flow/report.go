@@ -77,7 +77,7 @@ func (d *Definition) Classify(raw []byte) Class {
 		v.Group = cmp.Or(f.findChoice(v.Is), &Choice{}).Group
 		values = append(values, v)
 	}
-	return Class{values.Get(d.Concerned).Is, len(d.Discreet) > 0 && values.Hold(d.Discreet), d.IsUrgent(values)}
+	return Class{Community: values.Get(d.Concerned).Is, Discreet: len(d.Discreet) > 0 && values.Hold(d.Discreet), Urgent: d.IsUrgent(values)}
 }
 
 // ReopenedForm returns the form that reopens case number: the filed fields of its form old, the reopening mark and the reason.
@@ -120,10 +120,16 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 		o := &out.Options[i]
 		switch {
 		case len(a.Revises) > 0:
-			o.Revises, o.Then, o.After = true, nil, "按更正后的内容重新确定由谁办理、何时办完"
-			out.EditsForm, out.Writes, out.CanTakeBack = true, a.Revises, false
+			o.Revises = true
+			o.Then = nil
+			o.After = "按更正后的内容重新确定由谁办理、何时办完"
+			out.EditsForm = true
+			out.Writes = a.Revises
+			out.CanTakeBack = false
 		case a.Joins:
-			o.Joins, o.Then, o.After = true, nil, "本件不再单独办理，随所选的那一件答复居民、办结；并错了可以撤销"
+			o.Joins = true
+			o.Then = nil
+			o.After = "本件不再单独办理，随所选的那一件答复居民、办结；并错了可以撤销"
 			out.CanTakeBack = false
 		}
 	}

@@ -79,7 +79,7 @@ func (d *Definition) IsInternal(stage string, answer procedure.Answer) bool {
 	if s == nil {
 		return false
 	}
-	isAboutCase := func(a Answer) bool { return !d.DeclaresMeanings() || !a.Aside && !a.settlesRequest() }
+	isAboutCase := func(a Answer) bool { return !d.DeclaresMeanings() || (!a.Aside && !a.settlesRequest()) }
 	if a := s.Answer(answer); a != nil {
 		return s.Internal || !isAboutCase(*a)
 	}
@@ -114,7 +114,7 @@ func (c *checker) checkObjections(list []Line, l Line, in listContext) {
 		c.addFlaw("objections", "请选择有异议时交给哪个环节核查，它须和公示在同一层")
 	case len(list[at].When) > 0 || list[at].Ask.Silence != "" || len(list[at].Ask.Back) > 0:
 		c.addFlaw("objections", "%s要答复每一条异议，不能带条件、退回，也不能到期自动往下走", c.d.displayName(list[at].Name))
-	case list[at].Ask.isCorrectedByResident() || list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any:
+	case list[at].Ask.isCorrectedByResident() || (list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any):
 		c.addFlaw("objections", "%s核查异议，须由一个岗位办理：不能是会签，也不能由申请人自己办", c.d.displayName(list[at].Name))
 	}
 }

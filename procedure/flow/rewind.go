@@ -200,7 +200,7 @@ func (t *Track) TakeStanding(line string) (Standing, bool) {
 // OfLane returns the standing results of the lane with the index i, or of the lane of the unit in own.
 func (s Standing) OfLane(i int, own Values) []Standing {
 	for n, lane := range s.Inner {
-		if unit := own.Get(Unit).Is; unit == "" && n == i || unit != "" && unit == lane.Own.Get(Unit).Is {
+		if unit := own.Get(Unit).Is; (unit == "" && n == i) || (unit != "" && unit == lane.Own.Get(Unit).Is) {
 			return lane.Standing
 		}
 	}

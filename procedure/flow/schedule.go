@@ -114,7 +114,9 @@ func (c *checker) checkSchedule() {
 	}
 	c.at = Flaw{Message: "按期发起"}
 	post := d.scheduledPost()
-	level, period, unit := post.Role.Level(), d.Field(s.PeriodField), d.Field(s.UnitField)
+	level := post.Role.Level()
+	period := d.Field(s.PeriodField)
+	unit := d.Field(s.UnitField)
 	plain := func(f *Field, t procedure.FieldType) bool {
 		return f != nil && f.Type == t && c.isAlwaysFiled(f.Name) && len(f.Only) == 0
 	}

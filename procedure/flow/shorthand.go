@@ -49,7 +49,7 @@ func periodsOrWorkdays(given []Period, workdays int) []Period {
 }
 
 func (l Line) hasShorthand() bool {
-	return l.Ask != nil && l.Ask.Supplement != nil || l.Show != nil && l.Show.Hearing != nil || l.End != nil && l.End.Letter != nil
+	return (l.Ask != nil && l.Ask.Supplement != nil) || (l.Show != nil && l.Show.Hearing != nil) || (l.End != nil && l.End.Letter != nil)
 }
 
 // AwaitsApplicant reports whether l, a line of an expanded definition, is the stage at which a Supplement is corrected.
@@ -76,7 +76,7 @@ func (c *checker) checkShorthands() {
 			continue
 		}
 		switch s := l.Ask; {
-		case s.Sign != procedure.Single && s.Sign != procedure.Any || s.System != "" || c.d.isInRepetition(l.Name):
+		case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.System != "" || c.d.isInRepetition(l.Name):
 			c.addFlaw("supplement", "会签、外部系统和定期办理里的环节不能退回申请人补正")
 		case s.Supplement.Then != "" && (lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
 			c.addFlaw("supplement", "补正以后只能回到本环节，或者排在它前面的一步")
@@ -93,7 +93,7 @@ func (l Line) canFallThrough() bool {
 	if l.Ask != nil && len(l.When) == 0 {
 		return l.Ask.Silence == Onward || slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Then == "" })
 	}
-	return len(l.When) > 0 || l.End == nil && l.Go == ""
+	return len(l.When) > 0 || (l.End == nil && l.Go == "")
 }
 
 // describeSupplement returns how a stage returns the application for correction, in Chinese.

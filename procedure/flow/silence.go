@@ -23,13 +23,13 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 		return a.Danger || a.Means == MeansRefusal || a.Answer == procedure.Object || !g.canComplete(a, nil)
 	})
 	explicit := findFirst(granting, Answer.isConsent)
-	if len(granting) == 0 || len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil {
+	if len(granting) == 0 || (len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil) {
 		return nil // the stage is no approval
 	}
 	for _, reached := range g.reachableAfter(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, isDecision) {
 		leadsThere := func(a Answer) bool { return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached) }
 		switch {
-		case reached == own || !isApproval(reached) && !isDecision(reached):
+		case reached == own || (!isApproval(reached) && !isDecision(reached)):
 		case own.Ask.Coauthor && !isApproval(reached):
 		case slices.ContainsFunc(granting, leadsThere):
 			return findFirst(granting, leadsThere)
@@ -47,7 +47,7 @@ func isDecision(l *Line) bool {
 
 // isApproval reports whether a line approves the application: it starts the execution phase, or ends the case as completed.
 func isApproval(l *Line) bool {
-	return l.Phase != "" || l.End != nil && l.End.State == procedure.Completed
+	return l.Phase != "" || (l.End != nil && l.End.State == procedure.Completed)
 }
 
 // routes is the order as a graph, seen from one stage. Conditions on filed fields and on that stage's answer are evaluated; any other

@@ -34,38 +34,38 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		silence string
 		consent bool
 	}{
-		"the next line":          {then(), Onward, true},
-		"past a copy":            {then(copied), "done", true},
-		"through a copy":         {func(d *Definition) { then(copied)(d); d.Stage("review").Answers[0].Then = "done" }, "copied", true},
-		"through a mere entry":   {func(d *Definition) { then(filed)(d); d.Stage("review").Answers[0].Then = "done" }, "filed", true},
-		"the next approval":      {then(copied, approval("second")), "second", true},
-		"past the next approval": {then(approval("second"), approval("third")), "third", true},
-		"lanes":                  {then(Line{Name: "both", Side: []Lane{{[]Line{approval("a")}}, {[]Line{approval("b")}}}}), Onward, true},
-		"not the first answer":   {referring, "done", true},
-		"an end of its own": {func(d *Definition) {
+		"the next line":          {change: then(), silence: Onward, consent: true},
+		"past a copy":            {change: then(copied), silence: "done", consent: true},
+		"through a copy":         {change: func(d *Definition) { then(copied)(d); d.Stage("review").Answers[0].Then = "done" }, silence: "copied", consent: true},
+		"through a mere entry":   {change: func(d *Definition) { then(filed)(d); d.Stage("review").Answers[0].Then = "done" }, silence: "filed", consent: true},
+		"the next approval":      {change: then(copied, approval("second")), silence: "second", consent: true},
+		"past the next approval": {change: then(approval("second"), approval("third")), silence: "third", consent: true},
+		"lanes":                  {change: then(Line{Name: "both", Side: []Lane{{[]Line{approval("a")}}, {[]Line{approval("b")}}}}), silence: Onward, consent: true},
+		"not the first answer":   {change: referring, silence: "done", consent: true},
+		"an end of its own": {change: func(d *Definition) {
 			d.Order = append(d.Order, Line{Name: "tacit", End: &End{State: procedure.Completed, Text: "视为同意"}})
-		}, "tacit", true},
-		"consent is the only word": {func(d *Definition) { d.Stage("review").Answers, d.Order = d.Stage("review").Answers[:1], d.Order[:2] }, Onward, true},
-		"a head for large sums only": {func(d *Definition) {
+		}, silence: "tacit", consent: true},
+		"consent is the only word": {change: func(d *Definition) { d.Stage("review").Answers, d.Order = d.Stage("review").Answers[:1], d.Order[:2] }, silence: Onward, consent: true},
+		"a head for large sums only": {change: func(d *Definition) {
 			referring(d)
 			d.Form = append(d.Form, Field{Name: "sum", Title: "金额", Type: procedure.FieldMoney})
 			d.Line("head").When = []Test{{Of: "sum", AtLeast: new(int64(100))}}
-		}, "head", true},
+		}, silence: "head", consent: true},
 
-		"a refusal":        {then(), "rejected", false},
-		"the stage again":  {then(), "review", false},
-		"somebody instead": {referring, "head", false},
-		"a consultation": {func(d *Definition) {
+		"a refusal":        {change: then(), silence: "rejected", consent: false},
+		"the stage again":  {change: then(), silence: "review", consent: false},
+		"somebody instead": {change: referring, silence: "head", consent: false},
+		"a consultation": {change: func(d *Definition) {
 			d.Stage("review").Sign, d.Stage("review").Answers[1].Then, d.Order = procedure.Collect, "", d.Order[:2]
-		}, Onward, false},
-		"nothing to decide": {func(d *Definition) {
+		}, silence: Onward, consent: false},
+		"nothing to decide": {change: func(d *Definition) {
 			d.Stage("review").Answers, d.Order = []Answer{{Answer: procedure.Agree, Label: "已阅"}}, d.Order[:2]
-		}, Onward, false},
-		"a condition on the silence": {func(d *Definition) {
+		}, silence: Onward, consent: false},
+		"a condition on the silence": {change: func(d *Definition) {
 			head := approval("head")
 			head.When = []Test{{Of: "review", Is: []string{string(procedure.Silent)}}}
 			d.insert("done", head)
-		}, Onward, false},
+		}, silence: Onward, consent: false},
 	} {
 		d := undeclared(Template("simple"))
 		c.change(d)

@@ -20,7 +20,9 @@ func (r Rerated) Entries(events []procedure.Event) (rows []procedure.Registered)
 		if row.Set != (procedure.Set{}) || !slices.ContainsFunc(row.Columns, isChanged) { // a period's own row says what was paid then
 			continue
 		}
-		row.State, row.Replaces, row.EnteredAt = "", 0, time.Time{}
+		row.State = ""
+		row.Replaces = 0
+		row.EnteredAt = time.Time{}
 		rows = slices.DeleteFunc(rows, func(earlier procedure.Registered) bool { return earlier.Register == row.Register })
 		rows = append(rows, row)
 	}

@@ -64,7 +64,7 @@ func (s *NewStandard) IsComputedAt(stage string) bool {
 	ask := d.Stage(stage)
 	return ask != nil && slices.ContainsFunc(d.withSources(tested), func(name string) bool {
 		f := d.Field(name)
-		return f != nil && f.At == stage || slices.Contains(ask.Updates, name)
+		return (f != nil && f.At == stage) || slices.Contains(ask.Updates, name)
 	})
 }
 

@@ -29,7 +29,7 @@ func (m *migrator) checkSystem(reached Line) {
 	for _, old := range m.old.Lines() {
 		next := m.next.Line(old.Name)
 		switch {
-		case old.connectionName() != system || next == nil || old.Call != nil && old.Name != reached.Name:
+		case old.connectionName() != system || next == nil || (old.Call != nil && old.Name != reached.Name):
 		case next.connectionName() != system && next.connectionName() != "":
 			m.refuse("本件已经交给「%s」，新版换成了「%s」", system, next.connectionName())
 		case old.Ask != nil && next.Ask != nil && next.connectionName() == system && !m.next.compileAwaited(*next).Accepts(m.old.compileAwaited(*old)):
@@ -50,7 +50,7 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 		c.addFlaw("system.stage", "逐个单位办理的步骤里不能等外部系统。请把这一步移到外面")
 	case s.Undated != "":
 		c.addFlaw("system.stage", "等外部系统答复须有期限，到期才有人过问")
-	case s.Sign != procedure.Single && s.Sign != procedure.Any || s.Corrects || len(s.Back) > 0:
+	case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.Corrects || len(s.Back) > 0:
 		c.addFlaw("system.stage", "外部系统不能会签、改申请表或者退回。请让它的答复转到由人办理的环节")
 	}
 	for _, a := range s.Answers {
@@ -97,7 +97,7 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 		}
 	}
 	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.fieldsAskedAt(own.Name), func(name string) bool { return slices.Contains(namesIn(d.allTests()...), name) })
-	granted := slices.ContainsFunc(unattended, func(l *Line) bool { return l.Phase != "" || chooses && isApproval(l) })
+	granted := slices.ContainsFunc(unattended, func(l *Line) bool { return l.Phase != "" || (chooses && isApproval(l)) })
 	if granted && slices.Contains(g.reachableAfter(Answer{Then: d.Order[0].Name}, isHumanStage), own) {
 		return "没有任何人经手，凭它的答复申请就办成了"
 	}

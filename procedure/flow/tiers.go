@@ -106,7 +106,7 @@ func (d *Definition) amountsPaidFor(reads, payment string) []string {
 		})
 		isTotal := (f.op() == OpSum || f.op() == OpProduct) && slices.Contains(f.sources(), reads)
 		isLater := d.isLater(f.At, d.Field(reads).At) && !d.isLater(f.At, payment) && d.isFinalAmount(*f)
-		return hasOwnTier || !isTotal && !isLater && !d.isPaidInPlaceOf(*f, *d.Field(reads))
+		return hasOwnTier || (!isTotal && !isLater && !d.isPaidInPlaceOf(*f, *d.Field(reads)))
 	})
 }
 
@@ -136,7 +136,7 @@ func (d *Definition) tiersOfCase(payment string, form map[string]json.RawMessage
 func (d *Definition) staysBelow(name string, t tier) bool {
 	f := cmp.Or(d.Field(name), &Field{})
 	switch {
-	case name == t.Reads || f.Most > 0 && f.Most < t.Least:
+	case name == t.Reads || (f.Most > 0 && f.Most < t.Least):
 		return true
 	case f.op() == OpDifference:
 		return d.staysBelow(f.Computed.Of[0], t)

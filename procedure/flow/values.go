@@ -74,7 +74,7 @@ func (vs Values) meetsIgnoringNot(t Test) bool {
 	case len(v.Chosen) > 0:
 		return slices.ContainsFunc(v.Chosen, func(c Choice) bool { return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meetsIgnoringNot(t) })
 	}
-	return v.Is != "" && (slices.Contains(t.Is, v.Is) || v.Group != "" && slices.Contains(t.Is, v.Group))
+	return v.Is != "" && (slices.Contains(t.Is, v.Is) || (v.Group != "" && slices.Contains(t.Is, v.Group)))
 }
 
 // Period returns the first of the given periods whose conditions hold for these values. It panics if none does.

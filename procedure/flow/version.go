@@ -110,5 +110,5 @@ func (d *Definition) isLineOfFormat6(l *Line) bool {
 // LacksKeysOf reports whether d, which a client of a format has sent, is without what stored has of a later format.
 func (d *Definition) LacksKeysOf(stored *Definition, format int) bool {
 	lacksMeanings := format < meaningsFormat && stored.DeclaresMeanings() && !d.DeclaresMeanings()
-	return lacksMeanings || format < format7 && stored.hasKeysOfFormat7() && !d.hasKeysOfFormat7()
+	return lacksMeanings || (format < format7 && stored.hasKeysOfFormat7() && !d.hasKeysOfFormat7())
 }

@@ -108,7 +108,7 @@ func (c *checker) warnAboutBlockedPeriods(l Line) {
 		return
 	}
 	inEach := slices.ContainsFunc(frames[every:], func(f enclosingList) bool { return f.line.Each != nil })
-	if inEach || l.Ask.Sign == procedure.Collect && c.d.mayAskSeveral(l.Ask.Who) {
+	if inEach || (l.Ask.Sign == procedure.Collect && c.d.mayAskSeveral(l.Ask.Who)) {
 		c.addWarning("every.waits", "有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
 	}
 }

@@ -29,8 +29,8 @@ type Wording struct {
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
 	d.forEachNumbered(d.Order, "", 0, func(l Line, no string, depth int) {
-		all = append(all, Wording{l.Name, no, depth, d.describeCondition(l.When) + d.describeLine(l), d.describeAnswers(l),
-			d.meaningsOf(l), d.closingIssue(l.End)})
+		all = append(all, Wording{Line: l.Name, No: no, Depth: depth, Text: d.describeCondition(l.When) + d.describeLine(l), Answers: d.describeAnswers(l),
+			Means: d.meaningsOf(l), Letter: d.closingIssue(l.End)})
 	})
 	return all
 }
@@ -218,7 +218,9 @@ func (d *Definition) describeTests(tests []Test) string {
 }
 
 func (d *Definition) describeTest(t Test) string {
-	of, f, s := d.displayName(t.Of), d.Field(t.Of), d.Stage(t.Of)
+	of := d.displayName(t.Of)
+	f := d.Field(t.Of)
+	s := d.Stage(t.Of)
 	either := func(holds, fails string) string {
 		if t.Not {
 			return of + fails
@@ -301,7 +303,8 @@ func (d *Definition) Summarize(w Way) string {
 	var parts []string
 	chosen := func(form Values, stage string) {
 		for _, v := range form {
-			if f := d.Field(v.Name); f != nil && f.At == stage && slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+			f := d.Field(v.Name)
+			if f != nil && f.At == stage && slices.ContainsFunc(d.Lines(), func(l *Line) bool {
 				return slices.ContainsFunc(flattenTests(d.testsOf(*l)), func(t Test) bool { return t.Of == v.Name })
 			}) {
 				parts = append(parts, f.Title+"："+form.Fill("{"+v.Name+"}"))

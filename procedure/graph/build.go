@@ -53,7 +53,7 @@ func nextSteps(nodes []Node, own string) (ids []string) {
 		return nil
 	}
 	for i, n := range nodes {
-		if i == first || n.step.Group != "" && n.step.Group == nodes[first].step.Group {
+		if i == first || (n.step.Group != "" && n.step.Group == nodes[first].step.Group) {
 			ids = append(ids, n.step.ID)
 		}
 	}

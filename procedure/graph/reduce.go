@@ -75,7 +75,7 @@ func joinEdges(in, out procedure.GraphEdge) procedure.GraphEdge {
 // that is alone in its phase, and an optional step whose phase is missing, move to the phase before them.
 func ForPage(g *procedure.Graph) *procedure.Graph {
 	g = Clone(g)
-	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "" || e.From == e.To && e.Label == "" })
+	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "" || (e.From == e.To && e.Label == "") })
 	members, work := map[string]int{}, map[string]int{}
 	for _, s := range g.Steps {
 		members[s.Group]++

@@ -63,5 +63,5 @@ func needsNewDisplay(p procedure.Progress) bool {
 func isLeaverUnknownToVoters(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // it is stored
 	is, err := Parse(p.Corrected)
-	return p.HasPassed(Assembly.Name) && (err != nil || slices.Equal(was.People, is.People) && !slices.Equal(was.standing(), is.standing()))
+	return p.HasPassed(Assembly.Name) && (err != nil || (slices.Equal(was.People, is.People) && !slices.Equal(was.standing(), is.standing())))
 }

@@ -166,7 +166,9 @@ func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountShe
 		}
 		n := min(len(r.Revote.Names), len(c.unused))
 		revote := c.countSheet(c.unused[:n])
-		revote.SignedIn, revote.Issued, revote.Returned = c.voters, c.voters, c.voters
+		revote.SignedIn = c.voters
+		revote.Issued = c.voters
+		revote.Returned = c.voters
 		if n == len(c.unused) {
 			revote.Returned = c.returned
 		}

@@ -99,7 +99,9 @@ func (f Form) hasFailedBeforeCount(figures map[string]int64) bool {
 		return false
 	}
 
-	f.Votes, f.Again, f.More = nil, nil, nil
+	f.Votes = nil
+	f.Again = nil
+	f.More = nil
 	t := f.countVotes(figures, f.Present)
 	return t.failure != "" && !t.countable
 }
@@ -183,7 +185,9 @@ func (k *checker) checkRunoff() {
 func (k *checker) checkRunoffMeeting() bool {
 	f := k.form
 	sheet := f.countSheet(nil)
-	sheet.SignedIn, sheet.Issued, sheet.Returned = f.RunoffPresent, f.RunoffIssued, f.RunoffReturned
+	sheet.SignedIn = f.RunoffPresent
+	sheet.Issued = f.RunoffIssued
+	sheet.Returned = f.RunoffReturned
 	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: k.loadRule()}.Count(sheet)
 	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
 	switch {

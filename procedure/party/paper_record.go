@@ -37,7 +37,7 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
 	}
 	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, Refill.Name, RunoffRecheck.Name}
-	if s.IsAnyUnfinished(counting...) || !s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name) {
+	if s.IsAnyUnfinished(counting...) || (!s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name)) {
 		return r, nil
 	}
 	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Refill.Name, Session.Name)}
@@ -64,7 +64,9 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 
 // addCorrespondence adds to r what the organisation has requested, and what the street has replied.
 func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
-	r.Day, r.Requested, r.HandoverDays = f.Day, electing.Fact{At: s.Started}, s.Pinned.Figures["handover"]
+	r.Day = f.Day
+	r.Requested = electing.Fact{At: s.Started}
+	r.HandoverDays = s.Pinned.Figures["handover"]
 	if s.HasEntered(Request.Name) {
 		r.Requested = s.Fact(Request.Name, procedure.Submit, "书记请示以后")
 	}

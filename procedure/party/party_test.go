@@ -104,16 +104,16 @@ func TestCheck(t *testing.T) {
 		form  Form
 		code  string
 	}{
-		"whole":                      {"", Form{Term: 5, Day: today.AddDays(60), Seats: 5}, ""},
-		"a day that has passed":      {"", Form{Term: 5, Day: today, Seats: 5}, "party.day"},
-		"too few seats":              {"", Form{Term: 5, Day: today.AddDays(60), Seats: 2}, "party.seats"},
-		"nobody vets":                {Reply.Name, Form{}, "form.required"},
-		"a fifth more than seats":    {Recommend.Name, Form{Seats: 5, People: six}, ""},
-		"as many as seats":           {Recommend.Name, Form{Seats: 6, People: six}, rules.CodeElection},
-		"twice the same":             {Recommend.Name, Form{Seats: 5, People: append(six[:5:5], "甲")}, "party.name"},
-		"no secretary":               {Session.Name, Form{}, "form.required"},
-		"a secretary from outside":   {Session.Name, Form{Seats: 3, Secretary: "外", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, "party.leader"},
-		"a secretary of the elected": {Session.Name, Form{Seats: 3, Secretary: "甲", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, ""},
+		"whole":                      {stage: "", form: Form{Term: 5, Day: today.AddDays(60), Seats: 5}, code: ""},
+		"a day that has passed":      {stage: "", form: Form{Term: 5, Day: today, Seats: 5}, code: "party.day"},
+		"too few seats":              {stage: "", form: Form{Term: 5, Day: today.AddDays(60), Seats: 2}, code: "party.seats"},
+		"nobody vets":                {stage: Reply.Name, form: Form{}, code: "form.required"},
+		"a fifth more than seats":    {stage: Recommend.Name, form: Form{Seats: 5, People: six}, code: ""},
+		"as many as seats":           {stage: Recommend.Name, form: Form{Seats: 6, People: six}, code: rules.CodeElection},
+		"twice the same":             {stage: Recommend.Name, form: Form{Seats: 5, People: append(six[:5:5], "甲")}, code: "party.name"},
+		"no secretary":               {stage: Session.Name, form: Form{}, code: "form.required"},
+		"a secretary from outside":   {stage: Session.Name, form: Form{Seats: 3, Secretary: "外", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, code: "party.leader"},
+		"a secretary of the elected": {stage: Session.Name, form: Form{Seats: 3, Secretary: "甲", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, code: ""},
 	} {
 		var blocked []string
 		for _, f := range Check(c.form, c.stage, pack.Values(), today, State{}) {

@@ -25,7 +25,7 @@ func FindLastApproved(ctx context.Context, cases procedure.Cases, community stri
 	}
 	for _, filed := range slices.Backward(all) {
 		r, err := ReadRecord(ctx, cases, filed)
-		if err != nil || r.Community == community && r.Result.Known() {
+		if err != nil || (r.Community == community && r.Result.Known()) {
 			return &r, err
 		}
 	}

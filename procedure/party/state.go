@@ -40,7 +40,9 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 		case p.Stage == Assembly.Name && p.Amends != nil && len(m.Fields) > 0:
 			var f Form
 			f, err = Parse(m.Fields)
-			s.meetingBefore, s.LastMeeting, s.Ruling = s.LastMeeting, f.Held, procedure.NoAnswer
+			s.meetingBefore = s.LastMeeting
+			s.LastMeeting = f.Held
+			s.Ruling = procedure.NoAnswer
 		case p.Stage == Recheck.Name && p.Answer == procedure.Object: // its day may be what was wrong
 			s.LastMeeting = s.meetingBefore
 		case p.Stage == Base.Name: // the last answer is the ruling: that of the street, or the veto of a signer added after it

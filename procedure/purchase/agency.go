@@ -122,7 +122,7 @@ func (k *checker) checkAgencyTerms() {
 	case a.Until.Before(k.form.Start) || a.Until.Before(k.form.Open):
 		k.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理", a.Until.Long())
 	}
-	if a.Fee < 0 || a.Fee > 0 && a.Fee >= k.form.Budget {
+	if a.Fee < 0 || (a.Fee > 0 && a.Fee >= k.form.Budget) {
 		k.Block("purchase.agency", "agency", "代理费不能是负数，也不能达到预算金额，请核对")
 	}
 }
@@ -149,7 +149,7 @@ func (k *checker) checkNoAgencyStaffOnCommittee() {
 	a := k.form.Agency
 	for _, judge := range k.form.Judges {
 		tied := slices.ContainsFunc(judge.Ties, func(firm string) bool { return identity.SameName(firm, a.Name) })
-		if tied || a.Agent != "" && identity.SameName(judge.Name, a.Agent) {
+		if tied || (a.Agent != "" && identity.SameName(judge.Name, a.Agent)) {
 			k.Block("purchase.agency", "judges", "%s是代理机构的人员，不能参加本项目的评审，须更换（%s第四十七条）", judge.Name, lawTender)
 		}
 	}

@@ -76,7 +76,8 @@ func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool
 		return f.formerWinner(rule, a)
 	}
 	for _, o := range f.Offers {
-		if w := a.Winner; w != nil && o.Price == w.Price && f.firmOf(o).Same(identity.Firm{Name: w.Name, Code: w.Code}) {
+		w := a.Winner
+		if w != nil && o.Price == w.Price && f.firmOf(o).Same(identity.Firm{Name: w.Name, Code: w.Code}) {
 			return o, true
 		}
 	}

@@ -206,7 +206,8 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 // is none, it warns of an offer under a similar name.
 func (ch *checker) compareWithOnlineOffer(bidder Bidder) (at int, found bool) {
 	if at, found = ch.findOnlineOffer("bidders", bidder.firm()); found {
-		if sealed := ch.Offered[at].Fen; bidder.Price != 0 && bidder.Price != sealed && !ch.isSecondBid(bidder, ch.Offered[at]) {
+		sealed := ch.Offered[at].Fen
+		if bidder.Price != 0 && bidder.Price != sealed && !ch.isSecondBid(bidder, ch.Offered[at]) {
 			ch.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", bidder.Name, rules.Yuan(sealed), lawTender)
 		}
 		return at, true

@@ -24,13 +24,13 @@ func TestAChallengeHasSevenWorkingDaysFromItsSubject(t *testing.T) {
 		about purchasing.LetterAbout
 		want  string
 	}{
-		"nothing is published":         {c.preparing, purchasing.AboutDocuments, ""},
-		"documents, from the closing":  {c.invited, purchasing.AboutDocuments, "2026-10-21"},
-		"a single source's correction": {as(c.invited, rules.SoleSource).on("2026-10-09").post(NoticeChange), purchasing.AboutDocuments, "2026-10-19"},
-		"the last step":                {c.evaluated, aboutAStep, "2026-10-22"},
-		"no result yet":                {c.evaluated, purchasing.AboutOutcome, ""},
-		"the result, after its notice": {c.awarded, purchasing.AboutOutcome, "2026-11-04"},
-		"one below the limit":          {as(c.awarded, rules.BelowLimit), purchasing.AboutOutcome, "2026-10-28"},
+		"nothing is published":         {log: c.preparing, about: purchasing.AboutDocuments, want: ""},
+		"documents, from the closing":  {log: c.invited, about: purchasing.AboutDocuments, want: "2026-10-21"},
+		"a single source's correction": {log: as(c.invited, rules.SoleSource).on("2026-10-09").post(NoticeChange), about: purchasing.AboutDocuments, want: "2026-10-19"},
+		"the last step":                {log: c.evaluated, about: aboutAStep, want: "2026-10-22"},
+		"no result yet":                {log: c.evaluated, about: purchasing.AboutOutcome, want: ""},
+		"the result, after its notice": {log: c.awarded, about: purchasing.AboutOutcome, want: "2026-11-04"},
+		"one below the limit":          {log: as(c.awarded, rules.BelowLimit), about: purchasing.AboutOutcome, want: "2026-10-28"},
 	} {
 		s := row.log.state()
 		require.Equal(t, row.want, row.log.form.ChallengeDeadline(row.about, s, calendar.Official(), s.pack).String(), name)
@@ -56,14 +56,14 @@ func TestAStageRefusesWhatTheMethodOrTheResultRulesOut(t *testing.T) {
 		change      func(*Form)
 		stage, code string
 	}{
-		"final prices in a consultation": {func(*Form) {}, FinalCall.Name, ""},
-		"final prices in a tender":       {func(f *Form) { f.Channel = rules.Tender }, FinalCall.Name, "purchase.final_channel"},
-		"a count in a tender":            {func(f *Form) { f.Channel = rules.Tender }, Count.Name, ""},
-		"a count in a consultation":      {func(*Form) {}, Count.Name, "purchase.count_channel"},
-		"a lawful result":                {func(*Form) {}, Signed, ""},
-		"a void winner":                  {func(f *Form) { f.Offers[2].Void = true }, Signed, "purchase.award"},
-		"a winner without an offer":      {func(f *Form) { f.Offers = f.Offers[:2] }, Signed, "purchase.award"},
-		"too few valid offers":           {func(f *Form) { f.Offers = f.Offers[2:] }, Signed, rules.CodeSuppliers},
+		"final prices in a consultation": {change: func(*Form) {}, stage: FinalCall.Name, code: ""},
+		"final prices in a tender":       {change: func(f *Form) { f.Channel = rules.Tender }, stage: FinalCall.Name, code: "purchase.final_channel"},
+		"a count in a tender":            {change: func(f *Form) { f.Channel = rules.Tender }, stage: Count.Name, code: ""},
+		"a count in a consultation":      {change: func(*Form) {}, stage: Count.Name, code: "purchase.count_channel"},
+		"a lawful result":                {change: func(*Form) {}, stage: Signed, code: ""},
+		"a void winner":                  {change: func(f *Form) { f.Offers[2].Void = true }, stage: Signed, code: "purchase.award"},
+		"a winner without an offer":      {change: func(f *Form) { f.Offers = f.Offers[:2] }, stage: Signed, code: "purchase.award"},
+		"too few valid offers":           {change: func(f *Form) { f.Offers = f.Offers[2:] }, stage: Signed, code: rules.CodeSuppliers},
 	} {
 		refused, err := intakeOf(awarded.typed(row.change)).RefusedAnswers(t.Context(), "CG-1", row.stage, time.Time{})
 		require.NoError(t, err, name)

@@ -213,7 +213,8 @@ func (k *checker) checkCommunities() {
 	if len(k.form.Communities) == 0 {
 		k.Block("form.required", "communities", "请选择服务哪些社区")
 	}
-	if i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) }); i >= 0 {
+	i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) })
+	if i >= 0 {
 		k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
 	}
 }

@@ -74,7 +74,8 @@ func (k *checker) checkEvaluation() {
 		return
 	}
 	k.checkTies(ranked)
-	if first, found := f.candidateAt(k.rule, 1); found && f.isReserved() && !f.Has(AllDeclareSize) && f.lacksDeclaration(first) {
+	first, found := f.candidateAt(k.rule, 1)
+	if found && f.isReserved() && !f.Has(AllDeclareSize) && f.lacksDeclaration(first) {
 		k.Block("purchase.declaration", "offers", "请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
 	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
@@ -116,7 +117,8 @@ func (k *checker) checkCommittee() {
 				k.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
 			}
 		}
-		if at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) }); at >= 0 {
+		at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) })
+		if at >= 0 {
 			k.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
 		}
 	}
@@ -230,7 +232,9 @@ func (k *checker) warnOfOmittedBidder(b Bidder) {
 
 // checkOffer checks an offer's price against the limit and the price that bidder b submitted, and that a void offer has a reason.
 func (k *checker) checkOffer(o Offer, b Bidder) {
-	f, name, submitted := k.form, k.form.offerLabel(o), b.Price
+	f := k.form
+	name := k.form.offerLabel(o)
+	submitted := b.Price
 	if at, found := k.findOnlineOffer("offers", f.firmOf(o)); found {
 		submitted = k.Offered[at].Fen
 	} else if sealed := k.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {

@@ -268,7 +268,7 @@ func TestTies(t *testing.T) {
 	for channel, c := range map[rules.Channel]struct {
 		allowed, refused TieBreak
 		article          string
-	}{rules.Tender: {ByLot, ByMerit, "第六十八条"}, rules.Talks: {ByMerit, ByLot, "第二十五条"}, rules.Negotiation: {ByDocuments, "", "本平台设定"}} {
+	}{rules.Tender: {allowed: ByLot, refused: ByMerit, article: "第六十八条"}, rules.Talks: {allowed: ByMerit, refused: ByLot, article: "第二十五条"}, rules.Negotiation: {allowed: ByDocuments, refused: "", article: "本平台设定"}} {
 		r := reported(t, channel)
 		r.Offers[0].Price = r.Offers[1].Price
 		r.finds(Reported, procedure.Block, "purchase.tie", "甲、乙并列")

@@ -20,7 +20,8 @@ func (k *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]c
 		return
 	}
 	signing := notice
-	if plan, err := planning.MakePlan(k.Calendar, planning.Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack); err == nil {
+	plan, err := planning.MakePlan(k.Calendar, planning.Draft{Channel: f.Channel, Start: notice, Today: k.Today, Chosen: chosen}, k.Pack)
+	if err == nil {
 		step, _ := plan.Step(Signed)
 		signing = step.Day
 	}
@@ -144,7 +145,7 @@ func (k *checker) checkSigningDay() {
 // checkChangedTerm blocks a service term that is longer than announced or starts a year or more late, and warns of a shorter one.
 func (k *checker) checkChangedTerm() {
 	f, announced := k.form, k.Stored
-	if f.From == announced.From && f.Until == announced.Until || f.From.IsZero() || f.Until.Before(f.From) {
+	if (f.From == announced.From && f.Until == announced.Until) || f.From.IsZero() || f.Until.Before(f.From) {
 		return
 	}
 	earliest := calendar.Later(cmp.Or(f.SignedOn, k.Today), announced.From)

@@ -115,7 +115,8 @@ func TestASingleSourceNoticeNamesSupplierExpertsAndFinance(t *testing.T) {
 	t.Parallel()
 	sole := func(r *trial) {
 		r.Channel, r.Place, r.Finance = rules.SoleSource, "", r.Contact
-		r.Sole, r.SoleExperts = Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}, []SoleExpert{{"岑", "某大学", "教授", "只此一家"}}
+		r.Sole = Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}
+		r.SoleExperts = []SoleExpert{{Name: "岑", Employer: "某大学", Title: "教授", Opinion: "只此一家"}}
 	}
 	checkRows(t, sole, (*checker).checkNoticeFields,
 		when("complete", unchanged),

@@ -89,7 +89,7 @@ func (k *checker) safeOpeningDay(start calendar.Date) calendar.Date {
 
 func (k *checker) checkClosingNotEarlier() {
 	f, was := k.form, k.Stored
-	if _, ok := parseHour(f.OpenAt); f.Open.IsZero() || f.OpenAt != "" && !ok || !f.Closes().Before(was.Closes()) {
+	if _, ok := parseHour(f.OpenAt); f.Open.IsZero() || (f.OpenAt != "" && !ok) || !f.Closes().Before(was.Closes()) {
 		return
 	}
 	field := "open"

@@ -180,7 +180,8 @@ func (k *checker) completeBidders() {
 		rows[i] = b.withLead()
 	}
 	for i, b := range rows {
-		if at := b.firm().Find(onlineFirms(k.Offered)); len(at) == 1 && len(b.Members) == 0 && !k.isSecondBid(b, k.Offered[at[0]]) {
+		at := b.firm().Find(onlineFirms(k.Offered))
+		if len(at) == 1 && len(b.Members) == 0 && !k.isSecondBid(b, k.Offered[at[0]]) {
 			rows[i].Members = k.Offered[at[0]].Members
 			rows[i] = rows[i].withLead()
 		}

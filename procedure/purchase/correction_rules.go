@@ -282,7 +282,7 @@ func isSigned(p procedure.Progress) bool {
 // listOutcomeNotices returns the results and the cancellation that the current tender has published.
 func listOutcomeNotices(p procedure.Progress) []procedure.PostedNotice {
 	return slices.DeleteFunc(slices.Clone(p.Notices), func(n procedure.PostedNotice) bool {
-		return n.Index < tenderStart(p) || awardedPlace(n.What) == 0 && n.What != NoticeVoid
+		return n.Index < tenderStart(p) || (awardedPlace(n.What) == 0 && n.What != NoticeVoid)
 	})
 }
 

@@ -129,14 +129,14 @@ func TestOnlyTheTwoLeftOfATenderSufficeForANegotiation(t *testing.T) {
 		approval string
 		suffice  bool
 	}{
-		"two have bid":       {rules.Tender, []Bidder{{Name: "甲"}, {Name: "乙"}}, nil, approval, true},
-		"two have qualified": {rules.Tender, []Bidder{a, b, {Name: "丙"}}, nil, approval, true},
-		"two were valid":     {rules.Tender, []Bidder{a, b, c}, []Offer{{Name: "甲"}, {Name: "乙"}, {Name: "丙", Void: true}}, approval, true},
-		"not approved":       {rules.Tender, []Bidder{a, b}, nil, "无", false},
-		"two others":         {rules.Tender, []Bidder{a, c}, nil, approval, false},
-		"one has bid":        {rules.Tender, []Bidder{a}, nil, approval, false},
-		"three were left":    {rules.Tender, []Bidder{a, b, c}, nil, approval, false},
-		"no tender":          {rules.Negotiation, []Bidder{a, b}, nil, approval, false},
+		"two have bid":       {channel: rules.Tender, bidders: []Bidder{{Name: "甲"}, {Name: "乙"}}, approval: approval, suffice: true},
+		"two have qualified": {channel: rules.Tender, bidders: []Bidder{a, b, {Name: "丙"}}, approval: approval, suffice: true},
+		"two were valid":     {channel: rules.Tender, bidders: []Bidder{a, b, c}, offers: []Offer{{Name: "甲"}, {Name: "乙"}, {Name: "丙", Void: true}}, approval: approval, suffice: true},
+		"not approved":       {channel: rules.Tender, bidders: []Bidder{a, b}, approval: "无"},
+		"two others":         {channel: rules.Tender, bidders: []Bidder{a, c}, approval: approval},
+		"one has bid":        {channel: rules.Tender, bidders: []Bidder{a}, approval: approval},
+		"three were left":    {channel: rules.Tender, bidders: []Bidder{a, b, c}, approval: approval},
+		"no tender":          {channel: rules.Negotiation, bidders: []Bidder{a, b}, approval: approval},
 	} {
 		failed := Round{Opening: momentWith(t, Form{Channel: tc.channel, Bidders: tc.bidders, Report: Report{Offers: tc.offers}})}
 		if tc.offers != nil {
@@ -164,7 +164,8 @@ func TestOnlyWhatTheOpeningRemovesMayBeSentAgain(t *testing.T) {
 		"another verdict": {Bidder{Name: "甲", Why: "没有资质"}, false},
 		"another bidder":  {Bidder{Name: "乙"}, false},
 	} {
-		stored, sent := momentWith(t, Form{Bidders: []Bidder{tc.kept}}).Form, momentWith(t, Form{Bidders: []Bidder{typed}}).Form
+		stored := momentWith(t, Form{Bidders: []Bidder{tc.kept}}).Form
+		sent := momentWith(t, Form{Bidders: []Bidder{typed}}).Form
 		require.Equal(t, tc.ignored, IsResent(procedure.Finding{Code: "form.fixed", Field: "bidders"}, nil, stored, sent), name)
 		require.False(t, IsResent(procedure.Finding{Code: "form.fixed", Field: "budget"}, nil, stored, sent), name)
 	}

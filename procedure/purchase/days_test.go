@@ -25,12 +25,12 @@ func TestDays(t *testing.T) {
 		done  []string
 		want  map[string]string
 	}{
-		"nothing has happened":              {"2026-08-20", nil, map[string]string{Intent: "2026-08-25", Start: "2026-09-24"}},
-		"the intention came late":           {"2026-09-01", []string{Intent, "2026-09-01"}, map[string]string{Intent: "2026-09-01", Start: "2026-10-01"}},
-		"the notice came late":              {"2026-09-28", []string{Intent, "2026-08-25"}, map[string]string{Start: "2026-09-28"}},
-		"the documents are out":             {"2026-09-24", []string{Start, "2026-09-24"}, map[string]string{Open: "2026-10-12", Reported: "2026-10-14"}},
-		"the report came a day earlier":     {"2026-10-13", []string{Start, "2026-09-24", Reported, "2026-10-13"}, map[string]string{Decided: "2026-10-20"}},
-		"a round before counts for nothing": {"2026-10-20", []string{Start, "2026-10-20", Reported, "2026-10-13"}, map[string]string{Start: "2026-10-20"}},
+		"nothing has happened":              {today: "2026-08-20", done: nil, want: map[string]string{Intent: "2026-08-25", Start: "2026-09-24"}},
+		"the intention came late":           {today: "2026-09-01", done: []string{Intent, "2026-09-01"}, want: map[string]string{Intent: "2026-09-01", Start: "2026-10-01"}},
+		"the notice came late":              {today: "2026-09-28", done: []string{Intent, "2026-08-25"}, want: map[string]string{Start: "2026-09-28"}},
+		"the documents are out":             {today: "2026-09-24", done: []string{Start, "2026-09-24"}, want: map[string]string{Open: "2026-10-12", Reported: "2026-10-14"}},
+		"the report came a day earlier":     {today: "2026-10-13", done: []string{Start, "2026-09-24", Reported, "2026-10-13"}, want: map[string]string{Decided: "2026-10-20"}},
+		"a round before counts for nothing": {today: "2026-10-20", done: []string{Start, "2026-10-20", Reported, "2026-10-13"}, want: map[string]string{Start: "2026-10-20"}},
 	} {
 		f := f
 		if name == "a round before counts for nothing" {
@@ -143,7 +143,8 @@ func (ledger) WithContracts(_ context.Context, unit string, cases []rules.Bought
 // The ledger adds its own contracts to Purchases, so they must not be among them.
 func TestPurchasesLeaveContractsToTheLedger(t *testing.T) {
 	t.Parallel()
-	i, who := intake{ledger{purchased{form: homeCare(t), merged: []string{"XW-02"}}}}, procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}}
+	i := intake{ledger{purchased{form: homeCare(t), merged: []string{"XW-02"}}}}
+	who := procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}}
 	inCases, err := i.Purchases(t.Context(), who)
 	require.NoError(t, err)
 	require.Len(t, inCases, 2)
@@ -201,17 +202,17 @@ func TestSettles(t *testing.T) {
 		book       *purchasing.ContractBook
 		code, says string
 	}{
-		"it is not registered":       {Accepted, nil, nil, "purchase.unregistered", "还没有登记"},
-		"nobody has judged":          {Accepted, nil, book(with(judged(0, true), func(m *purchasing.BookedMilestone) { m.Unjudged = true })), "purchase.unjudged", "“上半年”"},
-		"an item is refused":         {Accepted, nil, book(judged(1, false)), "", ""},
-		"which was not judged again": {Accepted, []procedure.Event{left(Accepted, 2)}, book(judged(1, false)), "purchase.unjudged", "逐项验收"},
-		"and is refused once more":   {Accepted, []procedure.Event{left(Accepted, 2)}, book(judged(3, false)), "", ""},
-		"what was mended":            {Accepted, []procedure.Event{left(Accepted, 2)}, book(judged(3, true)), "", ""},
-		"the second part is its own": {Accepted, []procedure.Event{left(Payment.Name, 2)}, book(judged(1, true)), "purchase.unjudged", "“下半年”"},
-		"money is owed":              {Payment.Name, nil, book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Owed = 456_000_00 })), "purchase.unpaid", "456,000.00 元"},
-		"it is paid":                 {Payment.Name, nil, book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Payments = []string{"已付。"} })), "", "已付。"},
-		"something is left to do":    {Archive.Name, nil, &purchasing.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, "purchase.unsettled", "退还履约保证金 45,600.00 元；“下半年”"},
-		"nothing is":                 {Archive.Name, nil, &purchasing.ContractBook{}, "", ""},
+		"it is not registered":       {stage: Accepted, code: "purchase.unregistered", says: "还没有登记"},
+		"nobody has judged":          {stage: Accepted, book: book(with(judged(0, true), func(m *purchasing.BookedMilestone) { m.Unjudged = true })), code: "purchase.unjudged", says: "“上半年”"},
+		"an item is refused":         {stage: Accepted, book: book(judged(1, false))},
+		"which was not judged again": {stage: Accepted, events: []procedure.Event{left(Accepted, 2)}, book: book(judged(1, false)), code: "purchase.unjudged", says: "逐项验收"},
+		"and is refused once more":   {stage: Accepted, events: []procedure.Event{left(Accepted, 2)}, book: book(judged(3, false))},
+		"what was mended":            {stage: Accepted, events: []procedure.Event{left(Accepted, 2)}, book: book(judged(3, true))},
+		"the second part is its own": {stage: Accepted, events: []procedure.Event{left(Payment.Name, 2)}, book: book(judged(1, true)), code: "purchase.unjudged", says: "“下半年”"},
+		"money is owed":              {stage: Payment.Name, book: book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Owed = 456_000_00 })), code: "purchase.unpaid", says: "456,000.00 元"},
+		"it is paid":                 {stage: Payment.Name, book: book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Payments = []string{"已付。"} })), says: "已付。"},
+		"something is left to do":    {stage: Archive.Name, book: &purchasing.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, code: "purchase.unsettled", says: "退还履约保证金 45,600.00 元；“下半年”"},
+		"nothing is":                 {stage: Archive.Name, book: &purchasing.ContractBook{}},
 	} {
 		s, err := Hooks(purchased{form: homeCare(t), events: r.events, book: r.book}).Settles(t.Context(), "XW-CG-1", r.stage)
 		require.NoError(t, err, name)

@@ -79,9 +79,14 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 	}
 	switch {
 	case p.What == NoticeNeed:
-		n.Step, n.Title, n.Need = purchasing.Planned, f.Title, f.Need
+		n.Step = purchasing.Planned
+		n.Title = f.Title
+		n.Need = f.Need
 	case p.What == NoticeIntent:
-		n.Step, n.Title, n.Need, n.Budget = purchasing.Planned, f.Title, f.Need, f.Budget
+		n.Step = purchasing.Planned
+		n.Title = f.Title
+		n.Need = f.Need
+		n.Budget = f.Budget
 	case p.What == NoticeStart:
 		f.addInvitationFacts(&n, purchasing.Invited)
 		d.addEvaluationTerms(&n, f)
@@ -101,7 +106,9 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 			n.Channel = rules.SoleSource
 			d.addAward(&n, f, published.Result)
 		}
-		n.Step, n.Award, d.contracted = purchasing.Contracted, d.award, true
+		n.Step = purchasing.Contracted
+		n.Award = d.award
+		d.contracted = true
 		n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title,
 			Signed: f.signingDay(published.Signed), Term: f.serviceTerm()}
 	case p.What == NoticeVoid && published.Void != Voiding{}: // a correction has resumed the tender
@@ -111,7 +118,7 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 		d.failures++
 		d.announced, d.Notices = false, append(d.Notices, n)
 		return nil
-	case p.What == NoticeVoid || purchasing.IsAborted(p.Closed) && d.announced && !d.contracted:
+	case p.What == NoticeVoid || (purchasing.IsAborted(p.Closed) && d.announced && !d.contracted):
 		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdrawAward()
 	default:
 		return nil

@@ -81,7 +81,8 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 		return err
 	}
 	announced := procedure.Happened{Day: o.form.Open}
-	if namesNoDay := o.At.Equal(round.Opening.Typed); namesNoDay && !announced.Day.IsZero() && o.At.After(announced.Time()) {
+	namesNoDay := o.At.Equal(round.Opening.Typed)
+	if namesNoDay && !announced.Day.IsZero() && o.At.After(announced.Time()) {
 		o.At = announced.Time() // offers are opened when they close, however late that is entered
 	}
 	if err := b.addOpening(ctx, o, true); err != nil || round.Evaluation == nil {

@@ -31,7 +31,9 @@ func (f Form) projectFacts(number string) purchasing.Project {
 			Deposit: f.LotForm(n + 1).Deposit})
 	}
 	if f.isCompetitive() {
-		p.SmallOnly, p.Deduction, p.ConsortiumDeduction = f.Reserve == KeptWhole, f.Deduction, f.consortiumRate()
+		p.SmallOnly = f.Reserve == KeptWhole
+		p.Deduction = f.Deduction
+		p.ConsortiumDeduction = f.consortiumRate()
 		_, p.TieRule = tieRule(f.Channel)
 		if f.Reserve == KeptPart {
 			p.Reserved = f.Kept

@@ -30,7 +30,7 @@ func (s State) listRefusals() (all []refusal) {
 			continue
 		}
 		if won, found := f.winningOffer(s.rule, result); found && !won.Void {
-			all = append(all, refusal{result, purchasing.Firms(f.firmOf(won), f.MembersOf(won)), f.Channel})
+			all = append(all, refusal{Announcement: result, firms: purchasing.Firms(f.firmOf(won), f.MembersOf(won)), channel: f.Channel})
 		}
 	}
 	return all

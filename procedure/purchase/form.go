@@ -199,7 +199,9 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
 		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
-	facts.IntentOn, facts.OpenAt, facts.FinalUntil = f.IntentOn, f.OpenAt, f.finalUntil()
+	facts.IntentOn = f.IntentOn
+	facts.OpenAt = f.OpenAt
+	facts.FinalUntil = f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
 	facts.Colluded = f.hasCollusion()
 	facts.Scoring = f.lateScoringDigest()
@@ -240,7 +242,7 @@ func (f Form) countValid() int64 {
 
 // hasFailed reports whether too few offers are valid for an award (废标). Below the procurement limit, one valid quote is enough.
 func (f Form) hasFailed(rule rules.PurchaseRule, pack rules.Pack) bool {
-	return f.countValid() == 0 || UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(rule, pack, f.countValid()) != nil
+	return f.countValid() == 0 || (UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(rule, pack, f.countValid()) != nil)
 }
 
 // checkEnoughSuppliers returns an error if passed, the number of qualified bidders or valid offers, is too low to continue the purchase.

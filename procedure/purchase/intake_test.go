@@ -20,7 +20,10 @@ import (
 func TestAStageProposesWhatTheStreetHasUsedBefore(t *testing.T) {
 	t.Parallel()
 	earlier := homeCare(t)
-	earlier.Qualifications, earlier.Industry, earlier.Rhythm, earlier.DepositAccount = "有许可证", "餐饮业", "monthly", "6200 0001"
+	earlier.Qualifications = "有许可证"
+	earlier.Industry = "餐饮业"
+	earlier.Rhythm = "monthly"
+	earlier.DepositAccount = "6200 0001"
 	earlier.Weight, earlier.Criteria = 30, []purchasing.Criterion{{Name: "方案", Most: 70, Standard: "缺一项扣 10 分"}}
 	proposed := func(stage procedure.Stage, item string, channel rules.Channel) map[string]any {
 		own := filedAs(t, "CG-2", Form{Version: versions.Latest(), Item: item, Channel: channel, Reserve: KeptOpen, Deposit: 1}).pass(Voices, procedure.Agree)
@@ -110,14 +113,14 @@ func TestReviewedAndPublishedFieldsAreLocked(t *testing.T) {
 		stage string
 		want  []string
 	}{
-		"a clarification":       {c.invited, Change.Name, []string{"consortium_deduction", "weight", "deduction", "criteria"}},
-		"one of version 1":      {c.invited.typed(func(f *Form) { f.Version = 1 }), Change.Name, nil},
-		"an invitation":         {c.preparing, Start, nil},
-		"the restart of a lot":  {lots[0], Again.Name, []string{"lots"}},
-		"the need of a lot":     {lots[0], Need.Name, nil},
-		"a report":              {c.opened, Reported, []string{"ranking", "weight", "deduction", "criteria"}},
-		"one under the default": {c.opened.typed(func(f *Form) { f.ScoringRules = ScoringRules{} }), Reported, []string{"ranking"}},
-		"one without a notice":  {c.preparing, Reported, []string{"ranking"}},
+		"a clarification":       {log: c.invited, stage: Change.Name, want: []string{"consortium_deduction", "weight", "deduction", "criteria"}},
+		"one of version 1":      {log: c.invited.typed(func(f *Form) { f.Version = 1 }), stage: Change.Name, want: nil},
+		"an invitation":         {log: c.preparing, stage: Start, want: nil},
+		"the restart of a lot":  {log: lots[0], stage: Again.Name, want: []string{"lots"}},
+		"the need of a lot":     {log: lots[0], stage: Need.Name, want: nil},
+		"a report":              {log: c.opened, stage: Reported, want: []string{"ranking", "weight", "deduction", "criteria"}},
+		"one under the default": {log: c.opened.typed(func(f *Form) { f.ScoringRules = ScoringRules{} }), stage: Reported, want: []string{"ranking"}},
+		"one without a notice":  {log: c.preparing, stage: Reported, want: []string{"ranking"}},
 	} {
 		locked, err := intakeOf(row.log).LockedFields(t.Context(), row.log.number, row.stage)
 		require.NoError(t, err)

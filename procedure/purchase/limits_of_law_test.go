@@ -145,17 +145,17 @@ func TestThePartsOfAContractLieWithinItsTermAndAddUpToItsPrice(t *testing.T) {
 		change func(*trial)
 		want   []string
 	}{
-		{"a part may end on the first day", func(r *trial) { r.Parts[0].Day = r.From }, nil},
-		{"it may not end the day before", func(r *trial) {
+		{name: "a part may end on the first day", change: func(r *trial) { r.Parts[0].Day = r.From }, want: nil},
+		{name: "it may not end the day before", change: func(r *trial) {
 			r.Parts[0].Day = r.From.AddDays(-1)
-		}, []string{"purchase.part"}},
-		{"two parts may end on successive days", func(r *trial) { r.Parts[0].Day = r.Until.AddDays(-1) }, nil},
-		{"a part is not free", func(r *trial) {
+		}, want: []string{"purchase.part"}},
+		{name: "two parts may end on successive days", change: func(r *trial) { r.Parts[0].Day = r.Until.AddDays(-1) }, want: nil},
+		{name: "a part is not free", change: func(r *trial) {
 			r.Parts[0].Price, r.Parts[1].Price = 0, 912_000_00
-		}, []string{"purchase.part"}},
-		{"the parts are not a fen less than the price", func(r *trial) {
+		}, want: []string{"purchase.part"}},
+		{name: "the parts are not a fen less than the price", change: func(r *trial) {
 			r.Parts[0].Price--
-		}, []string{"purchase.contract"}},
+		}, want: []string{"purchase.contract"}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			r := atSigning(t, "2026-11-20")

@@ -52,7 +52,10 @@ func (f Form) LotForm(n int) Form {
 	}
 	f.Origin = &Origin{Title: f.Title, Lot: n}
 	f.Title = fmt.Sprintf("%s（第 %d 包：%s）", f.Title, n, lot.Title)
-	f.Need, f.Budget, f.Ceiling, f.Lots = f.Need+"\n本包："+lot.Need, lot.Budget, lot.Ceiling, nil
+	f.Need = f.Need + "\n本包：" + lot.Need
+	f.Budget = lot.Budget
+	f.Ceiling = lot.Ceiling
+	f.Lots = nil
 	if len(lot.Communities) > 0 {
 		f.Communities, f.Served = lot.Communities, ""
 	}
@@ -156,7 +159,8 @@ func (k *checker) checkLot(n int, lot Lot) bool {
 
 // trimSteps drops a divided purchase's steps after offers close, and a lot's intention step unless done has it. It modifies steps in place.
 func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date) []procedure.DayStep {
-	if last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open }); len(f.Lots) > 0 && last >= 0 {
+	last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open })
+	if len(f.Lots) > 0 && last >= 0 {
 		steps[last].Stage, steps[last].Title = "", steps[last].Title+"（以后的日程见各采购包）"
 		return steps[:last+1]
 	}

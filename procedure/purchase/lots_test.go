@@ -77,15 +77,17 @@ func TestALotGetsItsShareOfDepositAndReserve(t *testing.T) {
 
 func TestADividedPurchaseEndsAsItsBestLot(t *testing.T) {
 	t.Parallel()
-	done, ended, failed := &procedure.Outcome{State: procedure.Completed}, &procedure.Outcome{State: procedure.Revoked}, &procedure.Outcome{State: procedure.Rejected}
+	done := &procedure.Outcome{State: procedure.Completed}
+	ended := &procedure.Outcome{State: procedure.Revoked}
+	failed := &procedure.Outcome{State: procedure.Rejected}
 	for _, row := range []struct {
 		lots  []*procedure.Outcome
 		state procedure.CaseState
 		text  string
 	}{
-		{[]*procedure.Outcome{done, ended}, procedure.Completed, "第 1 包服务已完成；第 2 包合同提前解除"},
-		{[]*procedure.Outcome{failed, ended}, procedure.Revoked, "第 1 包没有成交；第 2 包合同提前解除"},
-		{[]*procedure.Outcome{nil, {State: procedure.Withdrawn}}, procedure.Rejected, "第 1 包没有开始采购；第 2 包" + procedure.Withdrawn.Ending()},
+		{lots: []*procedure.Outcome{done, ended}, state: procedure.Completed, text: "第 1 包服务已完成；第 2 包合同提前解除"},
+		{lots: []*procedure.Outcome{failed, ended}, state: procedure.Revoked, text: "第 1 包没有成交；第 2 包合同提前解除"},
+		{lots: []*procedure.Outcome{nil, {State: procedure.Withdrawn}}, state: procedure.Rejected, text: "第 1 包没有开始采购；第 2 包" + procedure.Withdrawn.Ending()},
 	} {
 		state, text := LotsOutcome(row.lots)
 		require.Equal(t, []any{row.state, "各采购包都已结束：" + row.text}, []any{state, text})

@@ -88,7 +88,8 @@ func (n *notice) writeResult(place int) {
 	if place > 1 {
 		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
-	if last, voided := n.state.Result(), n.state.voidResultText(); (place != last.Place || last.retracted) && voided != "" {
+	last, voided := n.state.Result(), n.state.voidResultText()
+	if (place != last.Place || last.retracted) && voided != "" {
 		cause := cmp.Or(last.Void.Cause, remedyUpheld) // a remedy shows only in the entry of a stage, which a writer does not get
 		notes = append(notes, cause+"，"+voided)
 	}

@@ -39,7 +39,8 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 				return nil, err
 			}
 			if recount != "" {
-				d.Late, d.Short = fmt.Sprintf("本系统从%s起算期限，而指定媒体%s才发布。%s", own.Long(), day.Long(), recount), short
+				d.Late = fmt.Sprintf("本系统从%s起算期限，而指定媒体%s才发布。%s", own.Long(), day.Long(), recount)
+				d.Short = short
 			}
 		}
 		duties[p.Notice] = d
@@ -79,7 +80,7 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 	if place == 0 && what != NoticeStart && what != NoticeChange {
 		return "", false, nil
 	}
-	if p.Round < len(s.Rounds) || place > 0 && place != s.Result().Place {
+	if p.Round < len(s.Rounds) || (place > 0 && place != s.Result().Place) {
 		return "这次采购或者这个结果已经作废。", false, nil
 	}
 	if place > 0 {

@@ -43,7 +43,8 @@ func (n *notice) writeIntent() {
 	n.Section("采购需求概况", blocks.Text(f.Need), f.lotNeeds(), Field("服务期限", n.servicePeriodText()))
 	n.Item("预算金额", inYuan(f.Budget)+"（"+inWan(f.Budget)+" 万元）")
 	start := f.Start
-	if first := calendar.DateOf(n.posted.From).AddDays(int(n.state.pack.Figures["intent"].Value)); !n.posted.From.IsZero() && start.Before(first) {
+	first := calendar.DateOf(n.posted.From).AddDays(int(n.state.pack.Figures["intent"].Value))
+	if !n.posted.From.IsZero() && start.Before(first) {
 		start = first // the reviews have taken longer than planned
 	}
 	n.Item("预计采购时间", fmt.Sprintf("%d年%d月", start.Year, start.Month))
@@ -209,11 +210,11 @@ func (n *notice) writeCorrection() (err error) {
 // changesSince compares f's published terms with those of was, an earlier form. It returns an "old" and a "new" row for each that differs.
 func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 	for _, c := range []struct{ title, old, now string }{
-		{"截止和开启时间", was.closingInBeijingTime(), f.closingInBeijingTime()},
-		{"地点", oneLine(was.Place), oneLine(f.Place)},
-		{"最高限价", was.ceilingText(), f.ceilingText()},
-		{"联系方式", oneLine(was.Contact.Lines().String()), oneLine(f.Contact.Lines().String())},
-		{"评审办法", was.publishedScoringText(s), f.publishedScoringText(s)},
+		{title: "截止和开启时间", old: was.closingInBeijingTime(), now: f.closingInBeijingTime()},
+		{title: "地点", old: oneLine(was.Place), now: oneLine(f.Place)},
+		{title: "最高限价", old: was.ceilingText(), now: f.ceilingText()},
+		{title: "联系方式", old: oneLine(was.Contact.Lines().String()), now: oneLine(f.Contact.Lines().String())},
+		{title: "评审办法", old: was.publishedScoringText(s), now: f.publishedScoringText(s)},
 	} {
 		if c.old != c.now {
 			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, emptySection)), Field(c.title+"现为", cmp.Or(c.now, emptySection)))

@@ -99,7 +99,9 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 func TestSoleSourceNotice(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	f.Channel, f.Sole, f.Finance = rules.SoleSource, Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}, Contact{"贝", "5550122", "区政府"}
+	f.Channel = rules.SoleSource
+	f.Sole = Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}
+	f.Finance = Contact{"贝", "5550122", "区政府"}
 	f.SoleExperts = []SoleExpert{{"岑", "某大学", "教授", "只此一家"}}
 	says(t, written(t, f, NoticeStart), "原因及说明：专有技术", "名称：独家\n地址：西街 1 号", "岑（某大学，教授）的论证意见：只此一家。", "5 个工作日", "2. 财政部门\n联系人：贝")
 }
@@ -135,7 +137,7 @@ func TestAddressOfAnEarlierWinnerIsNotPublished(t *testing.T) {
 
 func TestContactIsWholeOrAbsent(t *testing.T) {
 	t.Parallel()
-	for contact, want := range map[Contact]procedure.Weight{{}: procedure.Warn, {Name: "周六"}: procedure.Block, {"周六", "问前台", "梧桐路"}: procedure.Block, {"周六", "5550100", "梧桐路"}: ""} {
+	for contact, want := range map[Contact]procedure.Weight{{}: procedure.Warn, {Name: "周六"}: procedure.Block, {Name: "周六", Phone: "问前台", Address: "梧桐路"}: procedure.Block, {Name: "周六", Phone: "5550100", Address: "梧桐路"}: ""} {
 		f := homeCare(t)
 		f.Contact = contact
 		var level procedure.Weight

@@ -198,7 +198,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.Notic
 	if stage == stageAnnouncingTermination(f).Name {
 		what = NoticeTerminated
 	}
-	if what == "" || what == NoticeStart && f.Lapse.Reviews || answer == procedure.Return || answer == procedure.Abandon {
+	if what == "" || (what == NoticeStart && f.Lapse.Reviews) || answer == procedure.Return || answer == procedure.Abandon {
 		return nil
 	}
 	return []procedure.Posted{f.Notice(what)}

@@ -185,15 +185,15 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 		what, placed, says string
 		short              bool
 	}{
-		{c.preparing.post(NoticeIntent), NoticeIntent, "2026-08-11", "最早2026年9月10日（周四）才能发布采购公告：请等到那一天", true},
-		{changed, NoticeChange, "2026-10-15", "期限仍然足够", false},
-		{changed, NoticeChange, "2026-10-16", "太近：请公布更正公告", true},
-		{c.opened, NoticeStart, "2026-10-08", "期限不足，请向财政部门报告", true},
-		{c.opened.fail(), NoticeStart, "2026-10-08", "已经作废", false},
-		{c.declined.award(2), "result-1", "2026-10-26", "已经作废", false},
-		{signedOn("2026-11-05"), "result-1", "2026-10-26", "合同签订时质疑期还没有满", true},
-		{signedOn("2026-11-06"), "result-1", "2026-10-26", "期限仍然足够", false},
-		{c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }), NoticeStart, "2026-10-09", "才能协商：此前的异议须受理", true},
+		{log: c.preparing.post(NoticeIntent), what: NoticeIntent, placed: "2026-08-11", says: "最早2026年9月10日（周四）才能发布采购公告：请等到那一天", short: true},
+		{log: changed, what: NoticeChange, placed: "2026-10-15", says: "期限仍然足够"},
+		{log: changed, what: NoticeChange, placed: "2026-10-16", says: "太近：请公布更正公告", short: true},
+		{log: c.opened, what: NoticeStart, placed: "2026-10-08", says: "期限不足，请向财政部门报告", short: true},
+		{log: c.opened.fail(), what: NoticeStart, placed: "2026-10-08", says: "已经作废"},
+		{log: c.declined.award(2), what: "result-1", placed: "2026-10-26", says: "已经作废"},
+		{log: signedOn("2026-11-05"), what: "result-1", placed: "2026-10-26", says: "合同签订时质疑期还没有满", short: true},
+		{log: signedOn("2026-11-06"), what: "result-1", placed: "2026-10-26", says: "期限仍然足够"},
+		{log: c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }), what: NoticeStart, placed: "2026-10-09", says: "才能协商：此前的异议须受理", short: true},
 	} {
 		duty := dutyOf(row.log, row.what, row.placed)
 		require.Contains(t, duty.Late, row.says)

@@ -173,8 +173,11 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	for n, row := range r.Form.Lots {
 		lot := purchasing.Lot{No: n + 1, Title: row.Title, Need: row.Need, Budget: row.Budget, Ceiling: row.Ceiling}
 		if own := records[n]; own != nil {
-			lot.Case, lot.Ceiling, lot.Terminated = own.Filed.Number, own.Form.Ceiling, own.State.HasPassed(Termination.Name)
-			if won, found := own.Form.winningOffer(own.State.rule, own.State.Result()); found && !own.State.Announced.IsZero() {
+			lot.Case = own.Filed.Number
+			lot.Ceiling = own.Form.Ceiling
+			lot.Terminated = own.State.HasPassed(Termination.Name)
+			won, found := own.Form.winningOffer(own.State.rule, own.State.Result())
+			if found && !own.State.Announced.IsZero() {
 				lot.Winner, lot.Price = own.Form.offerLabel(won), won.Price
 			}
 		}

@@ -18,7 +18,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	for _, p := range s.Publications {
 		round := s.Rounds[p.Round-1]
 		cancels := p.What == NoticeVoid && p.Void == Voiding{}
-		if awardedPlace(p.What) == 0 && !cancels || round.Opening == nil {
+		if (awardedPlace(p.What) == 0 && !cancels) || round.Opening == nil {
 			continue
 		}
 		own, err := s.outcomeAt(p, firm, round.Evaluation != nil)
@@ -54,14 +54,18 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 		own.Verdict = "投标人不足，没有开标：贵单位的文件没有开启"
 		return own, nil
 	}
-	if row.Status == purchasing.BidUnqualified || reported && row.Status != purchasing.BidValid {
+	if row.Status == purchasing.BidUnqualified || (reported && row.Status != purchasing.BidValid) {
 		own.Verdict, own.Why = row.Status.Title(), row.Why
 		return own, nil
 	}
 	if !reported || row.Rank == 0 {
 		return own, nil
 	}
-	own.Price, own.PriceScore, own.OtherScore, own.Total, own.Rank = rules.Yuan(row.FinalPrice), row.PriceScore, row.OtherScore, row.Total, row.Rank
+	own.Price = rules.Yuan(row.FinalPrice)
+	own.PriceScore = row.PriceScore
+	own.OtherScore = row.OtherScore
+	own.Total = row.Total
+	own.Rank = row.Rank
 	if p.What == NoticeVoid {
 		return own, nil
 	}

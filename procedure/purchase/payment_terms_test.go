@@ -16,7 +16,8 @@ import (
 func TestAdvanceIsSetOffInProportion(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	f.Parts, f.PaymentTerms = []Part{{f.From, 100_00}, {f.From, 100_00}, {f.Until, 100_00}}, PaymentTerms{Advance: 100_00, PayWithin: 15}
+	f.Parts = []Part{{f.From, 100_00}, {f.From, 100_00}, {f.Until, 100_00}}
+	f.PaymentTerms = PaymentTerms{Advance: 100_00, PayWithin: 15}
 	var sums []int64
 	parts := f.contractParts(f.From)
 	for _, p := range parts {

@@ -25,7 +25,7 @@ func (r *trial) takeProposals(stage string) {
 			if outer, inner, isNested := strings.Cut(path, "."); isNested {
 				path, value = outer, map[string]any{inner: value}
 			}
-			if fields[path] == nil || fields[path] == "" || stage == "" && path != "contact" {
+			if fields[path] == nil || fields[path] == "" || (stage == "" && path != "contact") {
 				fields[path] = value
 			}
 		}

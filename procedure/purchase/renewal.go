@@ -50,7 +50,9 @@ var (
 
 // RenewalSignature edits the stage Signature for a renewal: it has no deadline, and declining to sign ends the case.
 func RenewalSignature(s procedure.Stage) procedure.Stage {
-	s.Basis, s.Within, s.Clock = newBasis("本平台设定：在下一年度的服务开始以前签订", "D"), nil, ""
+	s.Basis = newBasis("本平台设定：在下一年度的服务开始以前签订", "D")
+	s.Within = nil
+	s.Clock = ""
 	s.Options = []procedure.Option{s.Options[0],
 		{Answer: Declined, Label: "没有签成，不再续签", Said: "没有签成", Effect: procedure.Stop, Opinion: true, Danger: true, After: "本件结束；还需要这项服务的，另行采购"}}
 	return s
@@ -137,7 +139,8 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 		return f, err
 	}
 	firm := f.codedFirmOf(won, sealed)
-	origin, bidder := Origin{Title: f.Title, Awarded: r.Filed.Number, Since: f.From}, Bidder{Name: firm.Name, Passed: true}
+	origin := Origin{Title: f.Title, Awarded: r.Filed.Number, Since: f.From}
+	bidder := Bidder{Name: firm.Name, Passed: true}
 	if f.IsRenewal() {
 		origin, won = *f.Origin, f.Offers[0]
 	}
@@ -149,7 +152,11 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	next.Origin, next.Title = &origin, fmt.Sprintf("%s（第 %d 年续签）", origin.Title, origin.Year)
 	next.Bidders, next.Awardee = []Bidder{bidder}, f.currentAwardee(r.State.StaleAwardee)
 	next.Offers = []Offer{{Name: bidder.Name, Code: firm.Code, Price: won.Price, Small: won.Small, Declared: won.Declared}}
-	next.Deposit, next.Ceiling, next.Kept, next.KeptSmall, next.Agency = 0, 0, 0, 0, Agency{}
+	next.Deposit = 0
+	next.Ceiling = 0
+	next.Kept = 0
+	next.KeptSmall = 0
+	next.Agency = Agency{}
 	next.ContractNo, next.From = "", f.Until.AddDays(1)
 	next.Until = slices.MinFunc([]calendar.Date{next.From.AddMonths(monthsInYear).AddDays(-1), f.lastRenewableDay(pack)}, calendar.Date.Compare)
 	return next, nil
@@ -245,7 +252,7 @@ func (i intake) refuseRenewal(ctx context.Context, number string, s procedure.St
 	switch {
 	case err != nil:
 		return nil, err
-	case !r.Form.TerminatedOn.IsZero() || book != nil && book.Termination != "":
+	case !r.Form.TerminatedOn.IsZero() || (book != nil && book.Termination != ""):
 		why = fmt.Sprintf("%s 的合同已经提前解除，不能续签：请选择「%s」，另行采购。", number, wayOn)
 	case CountRefused(r.Form.Checked) > 0:
 		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格：整改、验收合格以后才能续签，否则请选择「%s」。", number, CountRefused(r.Form.Checked), wayOn)

@@ -87,7 +87,7 @@ func (k *checker) checkSizeClaim(o Offer, b Bidder) {
 		k.Block(code, "offers", "%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算", name, lawSmall)
 	case len(b.Members) > 0 && share >= minSmallShare() && !f.isReserved() && strings.TrimSpace(o.Declared) == "":
 		k.Warn("purchase.declaration", "offers", "%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
-	case len(b.Members) > 0 || !o.Small && !f.isForSmallFirmsOnly():
+	case len(b.Members) > 0 || (!o.Small && !f.isForSmallFirmsOnly()):
 	case b.Code == "":
 		k.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
 		k.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")

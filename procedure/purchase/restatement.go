@@ -61,8 +61,8 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 		s.Paid = len(r.Form.Parts) // cancelled last parts have had no payment stage
 	}
 	t.Paid = part <= s.Paid || t.Returned
-	t.Accepted = part <= s.Paid || part == s.Paid+1 && s.Paying
-	t.Assessed = t.Accepted || part == s.Paid+1 && !s.Checked.IsZero()
+	t.Accepted = part <= s.Paid || (part == s.Paid+1 && s.Paying)
+	t.Assessed = t.Accepted || (part == s.Paid+1 && !s.Checked.IsZero())
 	return t, nil
 }
 

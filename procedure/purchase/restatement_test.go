@@ -21,7 +21,8 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 			var events []procedure.Event
 			for _, c := range published {
 				settled := settleChange(&purchasing.ContractBook{Changes: changes{c}}, folded(t, events...).History)
-				answer, note := procedure.Answered{Stage: ContractChange.Name, Answer: procedure.Publish, Covers: settled.Covers}, "另一种写法"
+				answer := procedure.Answered{Stage: ContractChange.Name, Answer: procedure.Publish, Covers: settled.Covers}
+				note := "另一种写法"
 				if isFormer {
 					answer.Covers, note = nil, settled.Says
 				}

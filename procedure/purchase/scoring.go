@@ -34,7 +34,9 @@ func (f Form) hasOwnScoring() bool {
 
 // withDefaultScoring returns f with its scoring rules replaced by the rule pack's defaults, which apply if a notice states none.
 func (f Form) withDefaultScoring(rule rules.PurchaseRule, pack rules.Pack) Form {
-	f.Weight, f.Deduction, f.Criteria = pack.Figures["price_weight"].Value, 0, nil
+	f.Weight = pack.Figures["price_weight"].Value
+	f.Deduction = 0
+	f.Criteria = nil
 	if f.Reserve == KeptOpen {
 		f.Deduction = rule.SmallLeast
 	}
@@ -164,7 +166,7 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 func (k *checker) checkLateScoring() {
 	f := k.form
 	switch {
-	case !f.isCompetitive() || k.ScoringPublished && k.Stored.hasOwnScoring():
+	case !f.isCompetitive() || (k.ScoringPublished && k.Stored.hasOwnScoring()):
 		return
 	case !k.ScoringPublished:
 		k.Warn("purchase.scoring_late", k.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)

@@ -157,7 +157,7 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")
-		case m.Unjudged || bad && !m.Judged.After(state.Checked):
+		case m.Unjudged || (bad && !m.Judged.After(state.Checked)):
 			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 		}
 	}

@@ -30,15 +30,15 @@ func TestTheCaseHasTakenOverWhatItHasRecorded(t *testing.T) {
 		part int
 		want purchasing.Taken
 	}{
-		"nothing":                    {signed, 1, purchasing.Taken{}},
-		"an acceptance":              {accepted, 1, purchasing.Taken{Assessed: true}},
-		"one that is to be paid":     {accepted.enter(Payment), 1, purchasing.Taken{Assessed: true, Accepted: true}},
-		"the next part meanwhile":    {accepted.enter(Payment), 2, purchasing.Taken{}},
-		"a payment":                  {paid, 1, whole},
-		"the next part then":         {paid, 2, purchasing.Taken{}},
-		"a skipped part":             {paid.enter(Archive), 2, whole},
-		"a termination":              {terminated.enter(Archive), 1, purchasing.Taken{FinalSum: true}},
-		"the account that closes it": {terminated.pass(FinalAccount, procedure.Submit), 1, purchasing.Taken{FinalSum: true, Returned: true, Paid: true}},
+		"nothing":                    {log: signed, part: 1, want: purchasing.Taken{}},
+		"an acceptance":              {log: accepted, part: 1, want: purchasing.Taken{Assessed: true}},
+		"one that is to be paid":     {log: accepted.enter(Payment), part: 1, want: purchasing.Taken{Assessed: true, Accepted: true}},
+		"the next part meanwhile":    {log: accepted.enter(Payment), part: 2, want: purchasing.Taken{}},
+		"a payment":                  {log: paid, part: 1, want: whole},
+		"the next part then":         {log: paid, part: 2, want: purchasing.Taken{}},
+		"a skipped part":             {log: paid.enter(Archive), part: 2, want: whole},
+		"a termination":              {log: terminated.enter(Archive), part: 1, want: purchasing.Taken{FinalSum: true}},
+		"the account that closes it": {log: terminated.pass(FinalAccount, procedure.Submit), part: 1, want: purchasing.Taken{FinalSum: true, Returned: true, Paid: true}},
 	} {
 		taken, err := intakeOf(row.log).TakenOver(t.Context(), "CG-1", purchasing.BookedMilestone{Due: signed.form.Parts[row.part-1].Day})
 		require.NoError(t, err)
@@ -56,27 +56,27 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 		change func(*book)
 		want   string // the code of the refusal, or the text that is copied; "-": the stage does not depend on the ledger now
 	}{
-		"a cancelled contract":     {Acceptance, func(b *book) { b.Signed = b.Signed.AddDays(-1) }, "purchase.cancelled"},
-		"a payment, unrestated":    {Payment, restated, "purchase.correction_due"},
-		"the archive, unrestated":  {Archive, restated, "purchase.correction_due"},
-		"a restatement":            {Restatement, restated, "冲销支付。"},
-		"nothing to restate":       {Restatement, func(*book) {}, "purchase.uncorrected"},
-		"a reversed acceptance":    {Payment, func(b *book) { b.Milestones[0].Unjudged = true }, "purchase.unjudged"},
-		"a refused item":           {Payment, func(b *book) { b.Milestones[0].Items[0].Passed = false }, "purchase.unjudged"},
-		"a fen is owed":            {Payment, func(b *book) { b.Milestones[0].Owed = 1 }, "purchase.unpaid"},
-		"nothing to pay":           {Payment, func(*book) {}, "按验收结果，本期没有应付的款项。"},
-		"a later part is open":     {Payment, func(b *book) { b.Owed, b.Left = 1, []string{"下半年"} }, "按验收结果，本期没有应付的款项。"},
-		"a cancelled part":         {Payment, func(b *book) { b.Milestones[0].Items[0].Dropped = true }, "本期已经双方协议取消，没有应付的款项。"},
-		"rework that is accepted":  {Rectify, func(*book) {}, "整改以后已经再次验收。"},
-		"rework that is not":       {Rectify, func(b *book) { b.Milestones[0].Unjudged = true }, "-"},
-		"no change":                {ContractChange, func(*book) {}, "purchase.unchanged"},
-		"a change":                 {ContractChange, func(b *book) { b.Changes = []purchasing.BookChange{{Key: "k", Text: "签订补充合同"}} }, "签订补充合同"},
-		"a termination":            {Termination, func(b *book) { b.Termination = "已解除。" }, "已解除。验收结果：送餐：合格。"},
-		"an account without a sum": {FinalAccount, func(b *book) { b.Termination, b.Spent = "已解除。", new(int64(0)) }, "合同台账里没有应付的款项。"},
-		"one that was written off": {FinalAccount, func(b *book) { b.Termination, b.Spent, b.WrittenOff = "已解除。", new(int64(1)), true }, "合同台账里没有应付的款项。"},
-		"one with money given back": {FinalAccount, func(b *book) {
+		"a cancelled contract":     {stage: Acceptance, change: func(b *book) { b.Signed = b.Signed.AddDays(-1) }, want: "purchase.cancelled"},
+		"a payment, unrestated":    {stage: Payment, change: restated, want: "purchase.correction_due"},
+		"the archive, unrestated":  {stage: Archive, change: restated, want: "purchase.correction_due"},
+		"a restatement":            {stage: Restatement, change: restated, want: "冲销支付。"},
+		"nothing to restate":       {stage: Restatement, change: func(*book) {}, want: "purchase.uncorrected"},
+		"a reversed acceptance":    {stage: Payment, change: func(b *book) { b.Milestones[0].Unjudged = true }, want: "purchase.unjudged"},
+		"a refused item":           {stage: Payment, change: func(b *book) { b.Milestones[0].Items[0].Passed = false }, want: "purchase.unjudged"},
+		"a fen is owed":            {stage: Payment, change: func(b *book) { b.Milestones[0].Owed = 1 }, want: "purchase.unpaid"},
+		"nothing to pay":           {stage: Payment, change: func(*book) {}, want: "按验收结果，本期没有应付的款项。"},
+		"a later part is open":     {stage: Payment, change: func(b *book) { b.Owed, b.Left = 1, []string{"下半年"} }, want: "按验收结果，本期没有应付的款项。"},
+		"a cancelled part":         {stage: Payment, change: func(b *book) { b.Milestones[0].Items[0].Dropped = true }, want: "本期已经双方协议取消，没有应付的款项。"},
+		"rework that is accepted":  {stage: Rectify, change: func(*book) {}, want: "整改以后已经再次验收。"},
+		"rework that is not":       {stage: Rectify, change: func(b *book) { b.Milestones[0].Unjudged = true }, want: "-"},
+		"no change":                {stage: ContractChange, change: func(*book) {}, want: "purchase.unchanged"},
+		"a change":                 {stage: ContractChange, change: func(b *book) { b.Changes = []purchasing.BookChange{{Key: "k", Text: "签订补充合同"}} }, want: "签订补充合同"},
+		"a termination":            {stage: Termination, change: func(b *book) { b.Termination = "已解除。" }, want: "已解除。验收结果：送餐：合格。"},
+		"an account without a sum": {stage: FinalAccount, change: func(b *book) { b.Termination, b.Spent = "已解除。", new(int64(0)) }, want: "合同台账里没有应付的款项。"},
+		"one that was written off": {stage: FinalAccount, change: func(b *book) { b.Termination, b.Spent, b.WrittenOff = "已解除。", new(int64(1)), true }, want: "合同台账里没有应付的款项。"},
+		"one with money given back": {stage: FinalAccount, change: func(b *book) {
 			b.Termination, b.Spent, b.Returns = "已解除。", new(int64(1)), []string{"已退回。"}
-		}, "结算的 0.01 元已经结清。已退回。"},
+		}, want: "结算的 0.01 元已经结清。已退回。"},
 	} {
 		b := book{Signed: day(t, "2026-11-20"), Milestones: []purchasing.BookedMilestone{firstHalf(t)}}
 		row.change(&b)

@@ -103,7 +103,8 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 	}
 	for _, s := range f.Sheets {
 		if !slices.Contains(f.judgeNames(), s.Expert) {
-			if at := slices.IndexFunc(f.Judges, func(j rules.Assessor) bool { return identity.SameName(j.Name, s.Expert) }); at >= 0 {
+			at := slices.IndexFunc(f.Judges, func(j rules.Assessor) bool { return identity.SameName(j.Name, s.Expert) })
+			if at >= 0 {
 				s.Expert = f.Judges[at].Name
 			}
 		}

@@ -117,7 +117,9 @@ func (k *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 	if f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0 {
 		return derived
 	}
-	k.form.Weight, k.form.Deduction, k.form.Criteria = was.Weight, was.Deduction, was.Criteria
+	k.form.Weight = was.Weight
+	k.form.Deduction = was.Deduction
+	k.form.Criteria = was.Criteria
 	if was.Weight != 0 {
 		derived = withValue(withValue(derived, "weight", was.Weight), "criteria", was.Criteria)
 	}

@@ -28,7 +28,9 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 		return purchasing.Standings{}, err
 	}
 	if r.State.ScoringPublished && r.Form.hasOwnScoring() {
-		form.Weight, form.Deduction, form.Criteria = r.Form.Weight, r.Form.Deduction, r.Form.Criteria
+		form.Weight = r.Form.Weight
+		form.Deduction = r.Form.Deduction
+		form.Criteria = r.Form.Criteria
 		form.ConsortiumDeduction = r.Form.ConsortiumDeduction
 	}
 	k.form, _ = completeReport(form, k.Context)
@@ -121,9 +123,11 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 		var correct []rules.ScoreSheet
 		for _, expert := range s.Experts {
 			marks := purchasing.MemberMarks{Expert: expert, Marks: []string{}}
-			if at := slices.IndexFunc(sheets, func(t purchasing.Sheet) bool { return t.Expert == expert && t.Bidder == b.Label }); at >= 0 {
+			at := slices.IndexFunc(sheets, func(t purchasing.Sheet) bool { return t.Expert == expert && t.Bidder == b.Label })
+			if at >= 0 {
 				marks.Online = sheets[at].Online
-				if read, err := ReadSheets(sheets[at : at+1]); err == nil && len(scoring.CheckSheets([]string{expert}, []string{b.Label}, read)) == 0 {
+				read, err := ReadSheets(sheets[at : at+1])
+				if err == nil && len(scoring.CheckSheets([]string{expert}, []string{b.Label}, read)) == 0 {
 					correct, marks.Total = append(correct, read[0]), purchasing.FormatPoints(read[0].Total)
 					for _, mark := range read[0].Marks {
 						marks.Marks = append(marks.Marks, purchasing.FormatPoints(mark))
@@ -180,7 +184,8 @@ func AddRanks(s *purchasing.Standings, ranked []rules.Scored, tied []string) {
 
 // rowOf returns a pointer to the row of the valid bidder with a label, or to a throwaway row if there is none.
 func rowOf(s *purchasing.Standings, label string) *purchasing.Standing {
-	if at := slices.IndexFunc(s.Bidders, func(b purchasing.Standing) bool { return b.Label == label && b.Status == purchasing.BidValid }); at >= 0 {
+	at := slices.IndexFunc(s.Bidders, func(b purchasing.Standing) bool { return b.Label == label && b.Status == purchasing.BidValid })
+	if at >= 0 {
 		return &s.Bidders[at]
 	}
 	return &purchasing.Standing{}

@@ -78,7 +78,9 @@ func readAddress(text string) Address {
 	case len(between) == 1:
 		a.Stair, a.Bare = between[0], 3
 	case len(between) == 2 && isOnFloor(between[1], a.Room):
-		a.Stair, a.Floor, a.Bare = between[0], between[1], 4
+		a.Stair = between[0]
+		a.Floor = between[1]
+		a.Bare = 4
 	default:
 		return Address{}
 	}
@@ -121,7 +123,7 @@ func ReadAddresses(texts []string) []Address {
 		}
 	}
 	for i := range all { // 1-2-201, 1-3-301: the number in the middle may be that of the floor
-		if a := &all[i]; a.Bare == 3 && (!floors || len(middles) < 2) || a.Bare == 4 {
+		if a := &all[i]; (a.Bare == 3 && (!floors || len(middles) < 2)) || a.Bare == 4 {
 			a.Bare = 0
 		}
 	}

@@ -69,7 +69,7 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 // ReadIdentifying is ReadNumbers for a list of people: a number that identifies nobody counts as none, and a cell of such numbers as empty.
 func ReadIdentifying(cell string) (numbers []Number, why string) {
 	numbers, why = ReadNumbers(cell)
-	if why == allMasked || why == "" && !slices.ContainsFunc(numbers, Number.Identifies) {
+	if why == allMasked || (why == "" && !slices.ContainsFunc(numbers, Number.Identifies)) {
 		return nil, ""
 	}
 	for i, n := range numbers {
@@ -83,7 +83,7 @@ func ReadIdentifying(cell string) (numbers []Number, why string) {
 // readSpacedNumbers parses words as one number or as several: a space may stand within a number or between two.
 func readSpacedNumbers(words []string) ([]Number, string) {
 	n, why := ReadNumber(strings.Join(words, " "))
-	if len(words) < 2 || why == "" && (n.card && n.Complete() || !haveSameShape(words)) {
+	if len(words) < 2 || (why == "" && ((n.card && n.Complete()) || !haveSameShape(words))) {
 		return []Number{n}, why
 	}
 	var numbers []Number
@@ -92,7 +92,7 @@ func readSpacedNumbers(words []string) ([]Number, string) {
 		for end := min(len(words), places); used == 0; end-- {
 			one, fault := ReadNumber(strings.Join(words[:end], " "))
 			switch {
-			case fault == "" && (end == 1 || one.card && !haveSameShape(words[:end])):
+			case fault == "" && (end == 1 || (one.card && !haveSameShape(words[:end]))):
 				numbers, used = append(numbers, one), end
 			case end == 1:
 				return nil, cmp.Or(why, fault)

@@ -99,5 +99,5 @@ func namesOverlap(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}
-	return a == b && a != "" || utf8.RuneCountInString(a) >= minStem && strings.Contains(b, a)
+	return (a == b && a != "") || (utf8.RuneCountInString(a) >= minStem && strings.Contains(b, a))
 }

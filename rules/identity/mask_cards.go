@@ -98,7 +98,7 @@ func (r digitRun) standsApart(from int) bool {
 	to := from + places
 	begins := r.hasGapBefore(from) || r.hasCardAt(from-places) || mobile.MatchString(r.slice(from-mobilePlaces, mobilePlaces))
 	ends := r.hasGapBefore(to) || r.hasCardAt(to) || mobile.MatchString(r.slice(to, mobilePlaces))
-	return begins && ends || r.digits[to-1] == 'X'
+	return (begins && ends) || r.digits[to-1] == 'X'
 }
 
 // hasGapBefore reports whether one group of digits ends, or another begins, at an index.

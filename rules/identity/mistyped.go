@@ -11,7 +11,7 @@ import (
 // HasMistypedNumber reports whether a cell has a person's complete identity number with a wrong check digit. It ignores credit
 // codes, which give no age and matter only between rows with the same name: see compareMistyped.
 func HasMistypedNumber(cell string) bool {
-	if !hasDigits(cell, places/2) || len(cell) == places && (strings.Contains(cell, "*") || isDigits(cell[:places-1]) && checkDigit(cell[:places-1]) == cell[places-1:]) {
+	if !hasDigits(cell, places/2) || (len(cell) == places && (strings.Contains(cell, "*") || (isDigits(cell[:places-1]) && checkDigit(cell[:places-1]) == cell[places-1:]))) {
 		return false
 	}
 	numbers, _ := ReadNumbers(cell)

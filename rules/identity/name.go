@@ -14,7 +14,7 @@ func FoldName(name string) string {
 		return name
 	}
 	folded := strings.Map(func(r rune) rune {
-		if !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && !unicode.Is(unicode.Co, r) || isVariationSelector(r) {
+		if (!unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && !unicode.Is(unicode.Co, r)) || isVariationSelector(r) {
 			return -1
 		}
 		return unicode.ToLower(r)
@@ -31,5 +31,5 @@ func SameName(a, b string) bool { return a == b || FoldName(a) == FoldName(b) }
 func isOutsideBasicHan(r rune) bool { return r < 0x4E00 || r > 0x9FA5 }
 
 func isVariationSelector(r rune) bool {
-	return r >= 0xFE00 && r <= 0xFE0F || r >= 0xE0100 && r <= 0xE01EF
+	return (r >= 0xFE00 && r <= 0xFE0F) || (r >= 0xE0100 && r <= 0xE01EF)
 }

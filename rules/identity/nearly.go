@@ -56,7 +56,7 @@ func (c *comparison) askSimilarNames(people []int) {
 		slices.Sort(others)
 		for _, j := range slices.Compact(others) {
 			other := c.mentions[j]
-			compared := m.Number.full != "" && other.Number.full != "" || m.Known != "" && other.Known != ""
+			compared := (m.Number.full != "" && other.Number.full != "") || (m.Known != "" && other.Known != "")
 			if !compared && m.Number.agrees(other.Number) && c.find(i) != c.find(j) && c.same(Doubt{First: j, Second: i, OneNumber: true}) {
 				c.join(i, j)
 				break // the next of the others may be somebody else

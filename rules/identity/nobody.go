@@ -16,7 +16,7 @@ var (
 
 // IsPlaceholderName reports whether a text in a column of names names nobody, such as 空置, 不详, 业主 or a text without letters.
 func IsPlaceholderName(name string) bool {
-	return placeholderName.MatchString(FoldName(name)) || name != "" && !strings.ContainsFunc(name, unicode.IsLetter)
+	return placeholderName.MatchString(FoldName(name)) || (name != "" && !strings.ContainsFunc(name, unicode.IsLetter))
 }
 
 // EndsInAndOthers reports whether a name ends in "and others": 张三等2人.

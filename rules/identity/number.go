@@ -212,11 +212,11 @@ func compactNumber(text string) string {
 	runes := []rune(strings.ToUpper(norm.NFKC.String(text)))
 	var b strings.Builder
 	for i, r := range runes {
-		beside := i > 0 && runes[i-1] == r || i+1 < len(runes) && runes[i+1] == r
+		beside := (i > 0 && runes[i-1] == r) || (i+1 < len(runes) && runes[i+1] == r)
 		switch {
-		case r >= '0' && r <= '9' || r >= 'A' && r <= 'Z':
+		case (r >= '0' && r <= '9') || (r >= 'A' && r <= 'Z'):
 			b.WriteRune(r)
-		case strings.ContainsRune(marks, r) || beside && strings.ContainsRune(rows, r):
+		case strings.ContainsRune(marks, r) || (beside && strings.ContainsRune(rows, r)):
 			b.WriteByte('*')
 		}
 	}

@@ -148,7 +148,8 @@ func (c *comparison) compareNumbers(mentions []int) {
 		if !m.Number.IsZero() || m.Circle == "" {
 			continue
 		}
-		if others := circles[m.Circle]; len(others) > 0 && !slices.ContainsFunc(others, func(j int) bool { return c.find(j) != c.find(others[0]) }) {
+		others := circles[m.Circle]
+		if len(others) > 0 && !slices.ContainsFunc(others, func(j int) bool { return c.find(j) != c.find(others[0]) }) {
 			c.join(i, others[0])
 		} else if len(others) == 0 {
 			circles[m.Circle] = []int{i}

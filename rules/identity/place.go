@@ -41,7 +41,9 @@ func (p Place) KeyWithoutStair() string {
 // parts splits building, stair and room with addressWords. It drops a building or stair that the room repeats at its start, and
 // adds the floor to a room number below 100: room 2 on floor 3 is 302.
 func (p Place) parts() (building, stair, room []string) {
-	building, stair, room = addressWords(p.Building), addressWords(p.Stair), addressWords(p.Room)
+	building = addressWords(p.Building)
+	stair = addressWords(p.Stair)
+	room = addressWords(p.Room)
 	before := slices.Concat(building, stair)
 	for n := min(len(before), len(room)-1); n > 0; n-- { // the room is written with its building, with its stair, or with both
 		if slices.Equal(room[:n], before[len(before)-n:]) && (n == len(before) || isDigits(room[n])) {
@@ -99,7 +101,7 @@ func (p Place) Shorter() []Shorter {
 	}
 	if n := len(shortRoom); n > 1 && len(stair) > 0 && isDigits(shortRoom[0]) { // 2-201 on the second floor, 1-201 in building 1
 		door, err := strconv.Atoi(shortRoom[n-1])
-		if err == nil && shortRoom[0] == strconv.Itoa(door/100) || slices.Contains(building, shortRoom[0]) {
+		if (err == nil && shortRoom[0] == strconv.Itoa(door/100)) || slices.Contains(building, shortRoom[0]) {
 			shortRoom = shortRoom[1:]
 		}
 	}

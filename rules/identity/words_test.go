@@ -35,7 +35,7 @@ func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 			require.Equal(t, wantMore, more)
 		}
 	}
-	for _, p := range []Place{{"01", "", "", "0101"}, {"1", "02", "3", "302"}, {"1", "", "3", "002"}, {"1", "东", "", "101"}, {"1", "2", "", "1-2-03"}} {
+	for _, p := range []Place{{Building: "01", Stair: "", Floor: "", Room: "0101"}, {Building: "1", Stair: "02", Floor: "3", Room: "302"}, {Building: "1", Stair: "", Floor: "3", Room: "002"}, {Building: "1", Stair: "东", Floor: "", Room: "101"}, {Building: "1", Stair: "2", Floor: "", Room: "1-2-03"}} {
 		spaced := p
 		spaced.Room += " "
 		require.Equal(t, spaced.Key(), p.Key())

@@ -140,8 +140,13 @@ func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal
 		return fmt.Errorf("the proposal cannot be kept: %w", err)
 	}
 	who := access.From(ctx)
-	p.Area, p.Cases, p.State, p.At = unit.Path, []ops.Affected{}, ops.Pending, s.Clock.Now()
-	p.By, p.ByName, p.Post = who.User.ID, who.User.Name, who.Active.ID
+	p.Area = unit.Path
+	p.Cases = []ops.Affected{}
+	p.State = ops.Pending
+	p.At = s.Clock.Now()
+	p.By = who.User.ID
+	p.ByName = who.User.Name
+	p.Post = who.Active.ID
 	return s.Proposals.Propose(ctx, p)
 }
 
@@ -160,7 +165,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 	}
 	for _, p := range posts {
 		own := len(added) > 0 && p.User == access.From(ctx).User.ID
-		if p.Custom != c.ID || p.Ended(s.Clock.Today()) || !gives && !takes && !own {
+		if p.Custom != c.ID || p.Ended(s.Clock.Today()) || (!gives && !takes && !own) {
 			continue
 		}
 		if separated, err := s.areDutiesSeparatedAt(ctx, p.Unit); err != nil {

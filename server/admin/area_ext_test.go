@@ -32,12 +32,12 @@ func TestAdministratorsHaveAnArea(t *testing.T) {
 	require.Equal(t, []string{"far", "stranger"}, logins(t, far))
 	before := w.Number("SELECT count(*) FROM deeds")
 	for _, no := range []struct{ method, path, body, code string }{
-		{http.MethodPut, "/users/clerk", `{"password":"Haichao-2026-xy"}`, "user.not_found"},
-		{http.MethodPost, "/posts", `{"user":"clerk","unit":"HC","role":"admin","from":"2026-09-01"}`, "user.not_found"},
-		{http.MethodPost, "/posts", `{"user":"far","unit":"XW","role":"street.office","from":"2026-09-01"}`, "unit.not_found"},
-		{http.MethodDelete, "/posts/p-clerk", "", "post.not_found"},
-		{http.MethodPut, "/units/XW-01", `{"name":"别名"}`, "unit.not_found"},
-		{http.MethodPut, "/units/YT", `{"name":"别名"}`, "unit.not_found"},
+		{method: http.MethodPut, path: "/users/clerk", body: `{"password":"Haichao-2026-xy"}`, code: "user.not_found"},
+		{method: http.MethodPost, path: "/posts", body: `{"user":"clerk","unit":"HC","role":"admin","from":"2026-09-01"}`, code: "user.not_found"},
+		{method: http.MethodPost, path: "/posts", body: `{"user":"far","unit":"XW","role":"street.office","from":"2026-09-01"}`, code: "unit.not_found"},
+		{method: http.MethodDelete, path: "/posts/p-clerk", body: "", code: "post.not_found"},
+		{method: http.MethodPut, path: "/units/XW-01", body: `{"name":"别名"}`, code: "unit.not_found"},
+		{method: http.MethodPut, path: "/units/YT", body: `{"name":"别名"}`, code: "unit.not_found"},
 	} {
 		servertest.RefusedWith(t, far.Do(no.method, no.path, no.body), http.StatusNotFound, no.code)
 	}

@@ -185,7 +185,9 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	stored := make([]*record.Command, len(numbers))
 	for i, number := range numbers {
 		c := record.Command{Opinion: strings.TrimSpace(in.Body.Reason)}
-		c.Case, c.Action, c.Actor = number, procedure.ActRedate, access.From(ctx).Actor()
+		c.Case = number
+		c.Action = procedure.ActRedate
+		c.Actor = access.From(ctx).Actor()
 		if stored[i], err = s.Cases.Store(ctx, rest.CallOf(ctx).Part(number), c); err != nil {
 			return nil, err
 		}

@@ -38,9 +38,9 @@ func (in ContactInput) parse() (c record.ContactChange, _ error) {
 		code    string
 		refusal string
 	}{
-		{in.Phone, &c.Phone, parseOneMobile, "contact.phone", "请写一个 11 位的手机号；座机收不到短信。"},
-		{in.Mail, &c.Mail, record.ParseMail, "contact.mail", "邮箱应写成 name@example.cn 这样，只写一个。"},
-		{in.Workplace, &c.Workplace, record.ParseWorkplace, "contact.workplace", "企业微信或钉钉账号" + record.WorkplaceRule + "。"},
+		{typed: in.Phone, into: &c.Phone, read: parseOneMobile, code: "contact.phone", refusal: "请写一个 11 位的手机号；座机收不到短信。"},
+		{typed: in.Mail, into: &c.Mail, read: record.ParseMail, code: "contact.mail", refusal: "邮箱应写成 name@example.cn 这样，只写一个。"},
+		{typed: in.Workplace, into: &c.Workplace, read: record.ParseWorkplace, code: "contact.workplace", refusal: "企业微信或钉钉账号" + record.WorkplaceRule + "。"},
 	} {
 		if f.typed == nil {
 			continue
@@ -184,7 +184,9 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 			case !allowed:
 				v.Note, v.After.Workplace, c.Workplace = ownWorkplaceRefusal, "", ""
 			case post != nil:
-				v.Note, v.post, c.Workplace = "企业微信或钉钉账号要另一岗位的人复核以后才生效", post, ""
+				v.Note = "企业微信或钉钉账号要另一岗位的人复核以后才生效"
+				v.post = post
+				c.Workplace = ""
 			}
 		}
 		change.Contacts[login], list = c, append(list, v)

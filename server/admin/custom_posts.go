@@ -61,7 +61,7 @@ func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 	area, views := access.From(ctx).Area, []CustomPostView{}
 	for _, c := range all {
 		owner := units[c.Owner]
-		if own := access.InArea(owner, area); own || owner.Path != "" && strings.HasPrefix(area, owner.Path) {
+		if own := access.InArea(owner, area); own || (owner.Path != "" && strings.HasPrefix(area, owner.Path)) {
 			views = append(views, CustomPostView{CustomPost: c, OwnerName: owner.Name, MayChange: own})
 		}
 	}
@@ -172,7 +172,9 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 			return nil, err
 		}
 	}
-	c.Title, c.Duties, c.Version = in.Body.Title, in.Body.Duties, in.Body.Version
+	c.Title = in.Body.Title
+	c.Duties = in.Body.Duties
+	c.Version = in.Body.Version
 	if c, err = s.validateCustomPost(ctx, c); err != nil {
 		return nil, err
 	}

@@ -65,11 +65,11 @@ func TestARefusedFoundingLeavesTheSecretValid(t *testing.T) {
 		status int
 		change func(*admin.FoundingInput, *servertest.Client)
 	}{
-		{"founding.secret", 403, func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = "" }},
-		{"founding.secret", 403, func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = in.Secret[1:] }},
-		{"founding.district", 422, func(in *admin.FoundingInput, _ *servertest.Client) { in.District = nil }},
-		{"password.weak", 422, func(in *admin.FoundingInput, _ *servertest.Client) { in.User.Password = "123456" }},
-		{"auth.insecure", 403, func(_ *admin.FoundingInput, c *servertest.Client) {
+		{code: "founding.secret", status: 403, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = "" }},
+		{code: "founding.secret", status: 403, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = in.Secret[1:] }},
+		{code: "founding.district", status: 422, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.District = nil }},
+		{code: "password.weak", status: 422, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.User.Password = "123456" }},
+		{code: "auth.insecure", status: 403, change: func(_ *admin.FoundingInput, c *servertest.Client) {
 			c.Addr = "192.0.2.7:5000"
 			require.True(t, foundingState(t, c).Insecure)
 		}},

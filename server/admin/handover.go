@@ -57,7 +57,8 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 		case guarded || slices.Contains(procedure.SeparatedRoles(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
 		default:
-			w.Posts, court.Holders = append(w.Posts, p), append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+			w.Posts = append(w.Posts, p)
+			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		}
 	}
 	w.Tasks, err = s.listTasksOf(ctx, court)

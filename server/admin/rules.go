@@ -99,7 +99,7 @@ func (s *Service) findPinnedCases(ctx context.Context, scope record.Scope, chang
 		next := changed[own.ID]
 		maps.DeleteFunc(own.Figures, func(key string, _ rules.Figure) bool { return next.Figures[key].Unit == "" })
 		if kept := figureChanges(own, next); len(kept) > 0 {
-			list = append(list, PinnedCase{c.Number, c.Title, kept})
+			list = append(list, PinnedCase{Number: c.Number, Title: c.Title, Figures: kept})
 		}
 	}
 	return list, page.Next != "", err
@@ -110,7 +110,7 @@ func figureChanges(old, next rules.Pack) (changes []FigureChange) {
 	maps.Copy(all, old.Figures)
 	for _, key := range slices.Sorted(maps.Keys(all)) {
 		if was, is := formatFigure(old.Figures[key]), formatFigure(next.Figures[key]); was != is {
-			changes = append(changes, FigureChange{all[key].Title, was, is, all[key].Fixed})
+			changes = append(changes, FigureChange{Title: all[key].Title, Was: was, Is: is, Fixed: all[key].Fixed})
 		}
 	}
 	return changes

@@ -45,7 +45,7 @@ func (s *Service) findDistrictRules(ctx context.Context, code string) (d adminis
 	who := access.From(ctx)
 	units := who.Units()
 	for _, u := range units {
-		if access.DistrictOf(u.Code, units) == u.Code && (u.Code == who.District || who.District == "" && strings.HasPrefix(u.Path, who.Area)) {
+		if access.DistrictOf(u.Code, units) == u.Code && (u.Code == who.District || (who.District == "" && strings.HasPrefix(u.Path, who.Area))) {
 			d.all = append(d.all, RuleDistrict{u.Code, u.Name})
 		}
 	}
@@ -105,7 +105,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		if err != nil {
 			return nil, err
 		}
-		v.Versions = append(v.Versions, RuleVersionView{version.Version, version.At, version.By, version.Confirmed, version.Reason, choicesOf(version.Rules), changes})
+		v.Versions = append(v.Versions, RuleVersionView{Version: version.Version, At: version.At, By: version.By, Confirmed: version.Confirmed, Reason: version.Reason, Choices: choicesOf(version.Rules), Changes: changes})
 	}
 	proposer := access.From(ctx).User.ID
 	p, next, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)
@@ -165,7 +165,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	}
 	v := RulePreview{Problems: []RuleProblem{}, Cases: []PinnedCase{}}
 	for _, o := range objections {
-		v.Problems = append(v.Problems, RuleProblem{o.Pack, o.Key, o.Code, procedure.FullStop(o.Text)})
+		v.Problems = append(v.Problems, RuleProblem{Pack: o.Pack, Key: o.Key, Code: o.Code, Message: procedure.FullStop(o.Text)})
 		if o.Pack == "" { // nothing can be computed for an unknown province or level
 			next.Province, next.Level = now.Province, now.Level
 		}
@@ -306,7 +306,8 @@ func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*re
 	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(objections, func(o rules.Objection) bool { return o.Code != rules.CodeOverrideReason }); i >= 0 {
+	i := slices.IndexFunc(objections, func(o rules.Objection) bool { return o.Code != rules.CodeOverrideReason })
+	if i >= 0 {
 		return nil, procedure.Invalidf(objections[i].Code, "文件没有导入：%s", procedure.FullStop(objections[i].Text))
 	}
 	return rest.Answer(choicesOf(next)), nil

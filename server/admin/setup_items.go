@@ -79,7 +79,9 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	communities, departments := len(r.Units(procedure.Community)), r.Units(procedure.Department)
 	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"}, Text: countUnits(r) + "。"}
 	if communities == 0 {
-		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
+		item.State = setupMissing
+		item.Link = linkImport
+		item.Text = "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
 		return item
 	}
 	if len(departments) == 0 {
@@ -105,7 +107,9 @@ func accountsItem(users []record.User) SetupItem {
 	idle := slicex.FilterMap(users, func(u record.User) (string, bool) { return u.Name, len(u.Posts) == 0 })
 	switch {
 	case !slices.ContainsFunc(users, worksOnCases):
-		item.State, item.Link, item.Text = setupMissing, linkImport, "还没有办理业务的人。"
+		item.State = setupMissing
+		item.Link = linkImport
+		item.Text = "还没有办理业务的人。"
 	case len(idle) > 0:
 		item.State = setupAdvised
 		item.Text += fmt.Sprintf("其中 %d 个没有岗位（如%s），不能登录。请任职或者停用。", len(idle), strings.Join(idle[:min(3, len(idle))], "、"))
@@ -185,7 +189,8 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 	}
 	switch own := newest[0].Rules; {
 	case own.Province != "":
-		item.State, item.Text = setupDone, fmt.Sprintf("适用%s的规定，本区另定了 %d 项。", own.Province, len(own.Settings))
+		item.State = setupDone
+		item.Text = fmt.Sprintf("适用%s的规定，本区另定了 %d 项。", own.Province, len(own.Settings))
 	case len(own.Settings) > 0:
 		item.State, item.Text = setupDone, fmt.Sprintf("没有选省份，本区定了 %d 项。", len(own.Settings))
 	}
@@ -204,7 +209,8 @@ func addressItem(public string) SetupItem {
 	if public == "" || err != nil {
 		return item
 	}
-	if ip, _ := netip.ParseAddr(u.Hostname()); u.Hostname() == "localhost" || ip.IsLoopback() || ip.IsPrivate() || ip.IsUnspecified() {
+	ip, _ := netip.ParseAddr(u.Hostname())
+	if u.Hostname() == "localhost" || ip.IsLoopback() || ip.IsPrivate() || ip.IsUnspecified() {
 		item.Text = public + " 只在本机或者内网打得开，居民的手机打不开。"
 		return item
 	}

@@ -48,12 +48,14 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 		switch why := c.UnreachableReason(plans.At(district.Path), s.Channels); {
 		case !serving:
 		case why != "":
-			item.Unreached = append(item.Unreached, Unreached{u.ID, u.Name, units[u.ID], why})
+			item.Unreached = append(item.Unreached, Unreached{User: u.ID, Name: u.Name, Unit: units[u.ID], Why: why})
 		case c.Unknown && slices.Contains(s.Channels, notify.Workplace):
-			mistyped = append(mistyped, Unreached{u.ID, u.Name, units[u.ID], c.UnknownAccount() + "；提醒走别的渠道"})
+			mistyped = append(mistyped, Unreached{User: u.ID, Name: u.Name, Unit: units[u.ID], Why: c.UnknownAccount() + "；提醒走别的渠道"})
 		}
 	}
-	item.Text, item.Link, item.Steps = "站内消息以外，还可以发"+notify.Titles(s.Channels)+"。", SetupLink{"通知渠道", "/admin/channels"}, nil
+	item.Text = "站内消息以外，还可以发" + notify.Titles(s.Channels) + "。"
+	item.Link = SetupLink{"通知渠道", "/admin/channels"}
+	item.Steps = nil
 	if n := len(item.Unreached); n > 0 {
 		item.Text += fmt.Sprintf("在任的 %d 人里，有 %d 人不登录就不知道有新待办。", len(logins), n)
 	} else {

@@ -112,7 +112,8 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 		step.Text = "办事的人已经可以登录。"
 	case len(catalog) > 0:
 		first := catalog[0]
-		if i := slices.IndexFunc(users, func(u record.User) bool { return slices.ContainsFunc(u.Posts, access.InRole(first.Initiator)) }); i >= 0 {
+		i := slices.IndexFunc(users, func(u record.User) bool { return slices.ContainsFunc(u.Posts, access.InRole(first.Initiator)) })
+		if i >= 0 {
 			step.Text += fmt.Sprintf("%s（如%s）登录以后，就可以发起%s。", first.Initiator.Title(), users[i].Name, first.Name)
 		}
 	}

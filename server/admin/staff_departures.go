@@ -119,7 +119,7 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 	tasks = slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
 		holder := procedure.Holder{Unit: t.Unit, Role: t.Role, User: d.User}
 		stillActs := slices.ContainsFunc(kept.Posts, func(p record.Post) bool { return access.ConfersRights(p, holder, nil) })
-		return stillActs || !t.Named && d.Successor == ""
+		return stillActs || (!t.Named && d.Successor == "")
 	})
 	_, stays := chooseReceivingPost(kept.Posts, d.Unit)
 	byReceiver := map[string][]cases.HandedTask{}
@@ -144,7 +144,8 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 		if err != nil {
 			return tasks, err
 		}
-		if err := s.transferTasks(ctx, call, received, d.User, to, to.Posts, "人员表里已不任"+d.UnitName+"的"+d.Post); err != nil {
+		err = s.transferTasks(ctx, call, received, d.User, to, to.Posts, "人员表里已不任"+d.UnitName+"的"+d.Post)
+		if err != nil {
 			return tasks, err
 		}
 		tasks = append(tasks, received...)

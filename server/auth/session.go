@@ -70,7 +70,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 		}))
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if has, err := r.Cookie(m.Cookie.Name); err == nil {
-				news := cookieFilter{w, has, r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
+				news := cookieFilter{ResponseWriter: w, sent: has, signsOut: r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
 				defer news.dropRedundantCookies() // for a response without a body
 				w = news
 			}
@@ -79,7 +79,8 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 			saved.ServeHTTP(&sessionResponse{ResponseWriter: w}, r.WithContext(ctx))
 		})
 	}
-	secure, plain := branch(s.newSessionManager(s.Site.CookieName(secureName), true)), branch(s.newSessionManager(plainName, false))
+	secure := branch(s.newSessionManager(s.Site.CookieName(secureName), true))
+	plain := branch(s.newSessionManager(plainName, false))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.Proxies.OverTLS(r) {
 			secure.ServeHTTP(w, r)
@@ -101,7 +102,7 @@ type cookieFilter struct {
 func (w cookieFilter) dropRedundantCookies() {
 	if set := w.Header()["Set-Cookie"]; len(set) > 0 {
 		w.Header()["Set-Cookie"] = slices.DeleteFunc(set, func(c string) bool {
-			return strings.HasPrefix(c, w.sent.Name+"="+w.sent.Value+";") || !w.signsOut && strings.HasPrefix(c, w.sent.Name+"=;")
+			return strings.HasPrefix(c, w.sent.Name+"="+w.sent.Value+";") || (!w.signsOut && strings.HasPrefix(c, w.sent.Name+"=;"))
 		})
 	}
 }
@@ -123,7 +124,7 @@ func (w cookieFilter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 // It returns nil otherwise, and always in a public demo or if PlainHTTP is set.
 func (s *Service) MayHaveSession(r *http.Request) error {
 	from, known := rest.Peer(r)
-	if s.Proxies.OverTLS(r) || s.hasPublicPassword() || s.PlainHTTP || known && from.IsLoopback() {
+	if s.Proxies.OverTLS(r) || s.hasPublicPassword() || s.PlainHTTP || (known && from.IsLoopback()) {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "auth.insecure", "当前连接未加密，不能登录。请改用 https:// 开头的地址。")

@@ -21,7 +21,7 @@ const ProofLifetime = 10 * time.Minute
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := sessionManager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }
-	if recent(keyProved) || recent(keyStarted) && !isWorkplaceSession(ctx) {
+	if recent(keyProved) || (recent(keyStarted) && !isWorkplaceSession(ctx)) {
 		return nil
 	}
 	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)

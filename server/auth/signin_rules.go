@@ -87,7 +87,7 @@ func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []re
 	if since.IsZero() {
 		since = r.Since
 	}
-	if !withoutPassword && (user.PasswordGiven || r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour) {
+	if !withoutPassword && (user.PasswordGiven || (r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour)) {
 		return access.FirstPassword, nil
 	}
 	if needed, err := s.needsFactor(ctx, posts); err != nil || !needed {

@@ -80,7 +80,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 	if err != nil {
 		return err
 	}
-	if in.Grant == "" || entry.URL != "" && in.State != workplaceState(in.Secret) {
+	if in.Grant == "" || (entry.URL != "" && in.State != workplaceState(in.Secret)) {
 		return errWorkplaceFailed
 	}
 	// Each attempt is a call to the vendor, whose rate limit the messages need too. A whole office may share one address.

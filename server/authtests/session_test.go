@@ -128,12 +128,12 @@ func TestCookie(t *testing.T) {
 		change  func(o *servertest.Config)
 		cookie  string // empty: refused
 	}{
-		"loopback":             {func(*http.Request) {}, func(o *servertest.Config) { o.Demo = false }, auth.PlainCookie},
-		"far and plain":        {func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" }, func(o *servertest.Config) { o.Demo = false }, ""},
-		"far, plain, allowed":  {func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" }, func(o *servertest.Config) { o.Demo, o.PlainHTTP = false, true }, auth.PlainCookie},
-		"TLS":                  {func(r *http.Request) { r.TLS = &tls.ConnectionState{} }, func(o *servertest.Config) { o.Demo = false }, auth.SecureCookie},
-		"trusted proxy":        {func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") }, func(o *servertest.Config) { o.Demo, o.TrustedProxies = false, []string{"10.0.0.0/8"} }, auth.SecureCookie},
-		"a proxy nobody knows": {func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") }, func(o *servertest.Config) { o.Demo = false }, ""},
+		"loopback":             {request: func(*http.Request) {}, change: func(o *servertest.Config) { o.Demo = false }, cookie: auth.PlainCookie},
+		"far and plain":        {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" }, change: func(o *servertest.Config) { o.Demo = false }, cookie: ""},
+		"far, plain, allowed":  {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" }, change: func(o *servertest.Config) { o.Demo, o.PlainHTTP = false, true }, cookie: auth.PlainCookie},
+		"TLS":                  {request: func(r *http.Request) { r.TLS = &tls.ConnectionState{} }, change: func(o *servertest.Config) { o.Demo = false }, cookie: auth.SecureCookie},
+		"trusted proxy":        {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") }, change: func(o *servertest.Config) { o.Demo, o.TrustedProxies = false, []string{"10.0.0.0/8"} }, cookie: auth.SecureCookie},
+		"a proxy nobody knows": {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") }, change: func(o *servertest.Config) { o.Demo = false }, cookie: ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

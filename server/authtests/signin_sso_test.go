@@ -78,7 +78,8 @@ func TestSSOSignOut(t *testing.T) {
 		for i, who := range []string{"1,a,clerk", "1,b,clerk", "2,,office"} {
 			vouched(all[i], who, "")
 		}
-		q, r := httptest.NewRequest(http.MethodPost, "/sso/logout", strings.NewReader("logout_token="+url.QueryEscape(token))), httptest.NewRecorder()
+		q := httptest.NewRequest(http.MethodPost, "/sso/logout", strings.NewReader("logout_token="+url.QueryEscape(token)))
+		r := httptest.NewRecorder()
 		q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		w.App.Server.Handler().ServeHTTP(r, q)
 		got := []int{r.Code}

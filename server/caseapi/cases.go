@@ -22,7 +22,7 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	}
 	f.Altered.How = record.Alteration(in.Altered)
 	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)), f.Altered.To.UnmarshalText([]byte(in.AlteredTo)))
-	if err != nil || in.Altered == "" && in.AlteredFrom+in.AlteredTo != "" {
+	if err != nil || (in.Altered == "" && in.AlteredFrom+in.AlteredTo != "") {
 		return f, procedure.Invalidf("cases.altered", "按改动的日期筛选，要先选一种事后改动，日期写作 2026-01-31。")
 	}
 	if in.Step == "" {

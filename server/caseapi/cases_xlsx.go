@@ -88,7 +88,7 @@ func describeNextHolder(c record.Case) string {
 var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 
 func isOverdue(c cases.CaseRow, now time.Time) bool {
-	return c.Card == "red" || c.NextDue != nil && !c.NextDue.After(now)
+	return c.Card == "red" || (c.NextDue != nil && !c.NextDue.After(now))
 }
 
 // caseWarning returns the first warning that applies to an open case (stuck, overdue, paused, yellow card), or else "".

@@ -71,12 +71,12 @@ func decidingPosts(p procedure.Procedure) (titles []string, conditional bool) {
 	}
 	for _, stage := range p.Stages {
 		stops := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Effect == procedure.Stop })
-		own := stage.Seat.Where == procedure.AtFiler || stage.Seat.Where == procedure.AtInitiator && stage.Seat.Role == p.Initiator
+		own := stage.Seat.Where == procedure.AtFiler || (stage.Seat.Where == procedure.AtInitiator && stage.Seat.Role == p.Initiator)
 		if !stops || stage.Amends != nil || own {
 			continue
 		}
 		step, title := p.Graph.StepOfStage(stage.Name), cmp.Or(stage.Seat.Leader.Title(), stage.Seat.Role.Title())
-		conditional = conditional || step != nil && step.Line != "" && step.When != ""
+		conditional = conditional || (step != nil && step.Line != "" && step.When != "")
 		titles = record.AppendOnce(titles, title)
 	}
 	return titles, conditional

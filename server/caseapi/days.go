@@ -55,7 +55,7 @@ func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []
 			end.Risk = told.Why
 		}
 	}
-	line = slices.DeleteFunc(line, func(m cases.DayMark) bool { return m.State != "done" && m.State != "held" || m.Day.After(end.Day) })
+	line = slices.DeleteFunc(line, func(m cases.DayMark) bool { return (m.State != "done" && m.State != "held") || m.Day.After(end.Day) })
 	return append(line, end)
 }
 

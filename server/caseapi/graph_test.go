@@ -52,7 +52,8 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g p
 			continue
 		case word[0] == '!', word[0] == '?':
 			made := servertest.NewCommand("clerk", number)
-			made.Fields, made.Amended = json.RawMessage(c.Form), &procedure.Amended{Title: c.Title, Facts: c.Filing.Facts}
+			made.Fields = json.RawMessage(c.Form)
+			made.Amended = &procedure.Amended{Title: c.Title, Facts: c.Filing.Facts}
 			made.Correction = &procedure.Correction{FactsBefore: c.Filing.Facts, Rework: &procedure.Rework{Lines: []string{stage}}}
 			if word[0] == '?' {
 				made.Correction.Rework = nil
@@ -76,10 +77,10 @@ func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 	t.Parallel()
 	const toHead, lapsed = "+review review=agree +head ", "head的答复（此后有退回或者更正，已不作数）"
 	for name, tc := range map[string]struct{ script, phase, paper string }{
-		"given":                      {toHead + "head=agree +last", procedure.MarkDone, "head的答复"},
-		"corrected before an answer": {toHead + "!head head= +last", procedure.MarkUnneeded, "不用再答复：内容已更正"},
-		"corrected after the answer": {toHead + "head=agree +last !head last= +last", procedure.MarkUnneeded, lapsed},
-		"returned and lowered":       {toHead + "head=agree +last last=again +review review=agree +last", procedure.MarkUnneeded, lapsed},
+		"given":                      {script: toHead + "head=agree +last", phase: procedure.MarkDone, paper: "head的答复"},
+		"corrected before an answer": {script: toHead + "!head head= +last", phase: procedure.MarkUnneeded, paper: "不用再答复：内容已更正"},
+		"corrected after the answer": {script: toHead + "head=agree +last !head last= +last", phase: procedure.MarkUnneeded, paper: lapsed},
+		"returned and lowered":       {script: toHead + "head=agree +last last=again +review review=agree +last", phase: procedure.MarkUnneeded, paper: lapsed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

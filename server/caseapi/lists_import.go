@@ -137,7 +137,8 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case form.Base != current.Version:
 		return nil, errListChanged(current)
 	}
-	if err := s.Lists.SaveTableAnswers(ctx, in.District, r.Remembered(), access.From(ctx).Actor().Title(), s.Clock.Now()); err != nil {
+	err = s.Lists.SaveTableAnswers(ctx, in.District, r.Remembered(), access.From(ctx).Actor().Title(), s.Clock.Now())
+	if err != nil {
 		return nil, err
 	}
 	return s.publishList(ctx, current, why, r.OwnItems())

@@ -121,7 +121,8 @@ func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orien
 	clear(table)
 	var thumbnail int64
 	for ; len(entries) > 4; entries = entries[entrySize:] {
-		value, size := int64(order.Uint32(entries[8:])), valueSizes[order.Uint16(entries[2:])]*int64(order.Uint32(entries[4:]))
+		value := int64(order.Uint32(entries[8:]))
+		size := valueSizes[order.Uint16(entries[2:])] * int64(order.Uint32(entries[4:]))
 		switch tag := order.Uint16(entries); {
 		case tag == tagOrientation:
 			orientation = entries[:entrySize]

@@ -39,8 +39,8 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 	parts, hold, err := s.Retention.Erasures(ctx, in.Number)
 	v := RetentionView{Hold: hold}
 	for _, e := range parts {
-		v.Parts = append(v.Parts, RetainedPart{e.Part, e.Part.Title(), s.Periods.Sentence(e, hold != nil, s.Clock.Now()), !e.Erased.IsZero()})
-		v.MayHold = v.MayHold || e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor)
+		v.Parts = append(v.Parts, RetainedPart{Part: e.Part, Title: e.Part.Title(), Sentence: s.Periods.Sentence(e, hold != nil, s.Clock.Now()), Erased: !e.Erased.IsZero()})
+		v.MayHold = v.MayHold || (e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor))
 	}
 	return rest.Answer(v), err
 }
@@ -54,7 +54,8 @@ func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]
 	if why == "" {
 		return nil, procedure.Invalidf("hold.why", "请写明原因。")
 	}
-	if err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Title(), Why: why, At: s.Clock.Now()}); err != nil {
+	err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Title(), Why: why, At: s.Clock.Now()})
+	if err != nil {
 		return nil, err
 	}
 	return s.getRetention(ctx, &in.CasePath)

@@ -91,7 +91,7 @@ func (s *Service) findAdministeredDistricts(ctx context.Context, code string) (a
 	who := access.From(ctx)
 	units := who.Units()
 	for _, u := range units {
-		if u.IsDistrict() && (u.Code == who.District || who.District == "" && access.InArea(u, who.Area)) {
+		if u.IsDistrict() && (u.Code == who.District || (who.District == "" && access.InArea(u, who.Area))) {
 			all = append(all, TemplateDistrict{u.Code, u.Name})
 		}
 	}

@@ -24,7 +24,8 @@ const (
 // amendable is a world in which the clerk corrects the title, and may move the day meanwhile.
 func amendable(t *testing.T) *servertest.World {
 	w := servertest.Supplementing(t)
-	w.Kind.Schema, w.Kind.UI = []byte(`{"properties":{"title":{"title":"事项"},"day":{"title":"日期","format":"date"}}}`), []byte(`{}`)
+	w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"},"day":{"title":"日期","format":"date"}}}`)
+	w.Kind.UI = []byte(`{}`)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Writes = []string{"title"}
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期",
 		Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true,

@@ -145,7 +145,8 @@ func TestRefusedLater(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("member")
-	path, body := w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}
+	path := w.TaskPath(w.TaskID) + "/actions"
+	body := map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}
 	w.OnSend = func(record.Command) error { return context.DeadlineExceeded }
 	key, other := servertest.NewKey(), servertest.NewKey()
 	for _, k := range []string{key, other} {

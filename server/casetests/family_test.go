@@ -50,10 +50,10 @@ func TestFiler_Refuses(t *testing.T) {
 		form string
 		want string
 	}{
-		"another post":   {procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-SG", Role: procedure.AdmissionOffice}, `{}`, "「社区工作准入」只能由部门经办人发起，您当前的岗位是准入办。"},
-		"for another":    {procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-TJ", Role: procedure.DepartmentClerk, For: "clerk"}, `{}`, "示例-钱二目前不在部门经办人的岗位上，不能发起。"},
-		"nobody":         {procedure.Actor{User: "ghost", Name: "示例-无"}, `{}`, ""},
-		"a blocked form": {clerk, `{"title":"扫码率"}`, "属于负面清单第 20 项，不得要求社区承担。"},
+		"another post":   {by: procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-SG", Role: procedure.AdmissionOffice}, form: `{}`, want: "「社区工作准入」只能由部门经办人发起，您当前的岗位是准入办。"},
+		"for another":    {by: procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-TJ", Role: procedure.DepartmentClerk, For: "clerk"}, form: `{}`, want: "示例-钱二目前不在部门经办人的岗位上，不能发起。"},
+		"nobody":         {by: procedure.Actor{User: "ghost", Name: "示例-无"}, form: `{}`, want: ""},
+		"a blocked form": {by: clerk, form: `{"title":"扫码率"}`, want: "属于负面清单第 20 项，不得要求社区承担。"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -30,7 +30,8 @@ func TestSecretsAreGivenOnceAndStayWithTheirHost(t *testing.T) {
 	}
 	require.Equal(t, record.Endpoint{URL: address, Secret: saved.Secret, Token: "their-token"}, stored().Endpoint)
 	require.Equal(t, "城运 平台", stored().Name)
-	list, log := admin.Do(http.MethodGet, "/connections", nil).Body.String(), w.As("auditor").Do(http.MethodGet, "/deeds", nil).Body.String()
+	list := admin.Do(http.MethodGet, "/connections", nil).Body.String()
+	log := w.As("auditor").Do(http.MethodGet, "/deeds", nil).Body.String()
 	require.Contains(t, log, "登记外部系统")
 	require.NotContains(t, log, "in-query")
 	require.NotContains(t, list+log, "their-token")

@@ -14,7 +14,9 @@ import (
 // clears secret and token. An unchanged URL or account is not checked again, so that a broken connection can still be disabled.
 func (s *Service) changedConnection(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
 	c := old
-	c.URL, c.Account, c.Disabled = strings.TrimSpace(change.URL), change.Account, change.Disabled
+	c.URL = strings.TrimSpace(change.URL)
+	c.Account = change.Account
+	c.Disabled = change.Disabled
 	if change.Token != nil {
 		c.Token = bearerToken(*change.Token)
 	}

@@ -51,7 +51,7 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 	for _, role := range text.OwnPosts() {
 		namesake := slices.IndexFunc(posts, func(c record.CustomPost) bool { return identity.SameName(c.Title, role.Title()) })
 		renamed := slices.ContainsFunc(posts, func(c record.CustomPost) bool { return c.Role == role })
-		isHeld := roster.Held(role) || namesake >= 0 && roster.Held(posts[namesake].Role)
+		isHeld := roster.Held(role) || (namesake >= 0 && roster.Held(posts[namesake].Role))
 		switch {
 		case role == procedure.StreetFinance && !isHeld && roster.Held(procedure.StreetAccountant):
 			text.ReplacePost(role, procedure.StreetAccountant)

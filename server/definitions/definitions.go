@@ -223,11 +223,11 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 	}
 	for _, name := range flow.Templates() {
 		t := flow.Template(name)
-		list.Templates = append(list.Templates, TemplateRow{name, t.Name, cmp.Or(t.Summary, "从这里开始设计自己的事项。"), t.Procedure().Decides})
+		list.Templates = append(list.Templates, TemplateRow{Template: name, Name: t.Name, Summary: cmp.Or(t.Summary, "从这里开始设计自己的事项。"), Stages: t.Procedure().Decides})
 	}
 	for _, r := range procedure.Roles() {
 		if !slices.Contains(procedure.SeparatedRoles(), r) {
-			list.Posts = append(list.Posts, PostLevel{r, r.Title(), r.Level()})
+			list.Posts = append(list.Posts, PostLevel{Role: r, Name: r.Title(), Level: r.Level()})
 		}
 	}
 	err = s.addDistrictChoices(ctx, &list)
@@ -382,7 +382,9 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDra
 	if d.text, err = d.normalizeDraft(text); err != nil {
 		return nil, err
 	}
-	d.Draft, d.Proposer, d.ProposerName = text.Text(), "", ""
+	d.Draft = text.Text()
+	d.Proposer = ""
+	d.ProposerName = ""
 	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.Text()) {
 		d.Draft, d.Declined = nil, ""
 	}
@@ -395,7 +397,10 @@ func (s *Service) discardDraft(ctx context.Context, in *rest.KindBody[Revision])
 	if err != nil {
 		return nil, err
 	}
-	d.Draft, d.Proposer, d.ProposerName, d.Declined = nil, "", "", ""
+	d.Draft = nil
+	d.Proposer = ""
+	d.ProposerName = ""
+	d.Declined = ""
 	return &rest.Done{}, s.Definitions.SaveDefinition(ctx, d.Definition, nil, d.auditEntry("放弃事项的草稿"))
 }
 

@@ -37,7 +37,7 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 		return err
 	}
 	for _, c := range own {
-		list.Posts = append(list.Posts, PostLevel{c.Role, c.Title, c.Level})
+		list.Posts = append(list.Posts, PostLevel{Role: c.Role, Name: c.Title, Level: c.Level})
 	}
 	if list.Connections, err = s.connections(ctx, district); err != nil {
 		return err
@@ -52,8 +52,8 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	}
 	for _, level := range []procedure.Level{procedure.Department, procedure.District, procedure.Street, procedure.Community} {
 		for _, u := range roster.Units(level) {
-			offices := slicex.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel { return PostLevel{r, r.Title(), r.Level()} })
-			list.Units = append(list.Units, NamedUnitRow{u.Code, u.Name, u.Level, held[u.Code], offices})
+			offices := slicex.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel { return PostLevel{Role: r, Name: r.Title(), Level: r.Level()} })
+			list.Units = append(list.Units, NamedUnitRow{Code: u.Code, Name: u.Name, Level: u.Level, Roles: held[u.Code], Offices: offices})
 		}
 	}
 	return nil
@@ -77,7 +77,7 @@ func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster 
 	if err != nil {
 		return nil, nil, err
 	}
-	in := districtView{roster, d.District, units, text.Procedure()}
+	in := districtView{Roster: roster, code: d.District, units: units, drafted: text.Procedure()}
 	if flaws, warnings = text.CheckIn(in); len(flaws) == 0 {
 		flaws = text.CheckVacancies(roster.Held)
 	}

@@ -29,7 +29,7 @@ func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition,
 			continue
 		}
 		child, ok := s.Cases.Procedure(l.Open.Kind)
-		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind || child.Street != "" && child.Street != d.text.StreetCode() {
+		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind || (child.Street != "" && child.Street != d.text.StreetCode()) {
 			flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: "要发起的事项须是本区在用的另一个事项"})
 			continue
 		}
@@ -75,7 +75,8 @@ func (s *Service) findBrokenParents(ctx context.Context, d loadedDefinition, all
 					return nil, err
 				}
 			}
-			if i := slices.IndexFunc(found[1], func(f flow.Flaw) bool { return !slices.Contains(found[0], f) }); i >= 0 {
+			i := slices.IndexFunc(found[1], func(f flow.Flaw) bool { return !slices.Contains(found[0], f) })
+			if i >= 0 {
 				flaws = append(flaws, flow.Flaw{Code: "open.parent", Message: fmt.Sprintf(
 					"「%[1]s」会发起本事项，这样改了就发起不了（%[2]s）。请先发布一个新旧都能用的版本（新栏目可以不填，旧栏目和选项留着），改好「%[1]s」再改这里；或者先停用「%[1]s」",
 					parent.inForce.Name, found[1][i].Message)})
@@ -117,9 +118,10 @@ func (s *Service) checkChildStep(ctx context.Context, d *flow.Definition, l flow
 			return nil, nil, err
 		}
 		// What the applicant will type is missing from a sample. Only findings on a field of the sample count, and on one that is never given.
-		if i := slices.IndexFunc(check.Findings, func(f procedure.Finding) bool {
-			return cases.IsBlocking(f) && f.Field != "" && (sample[f.Field] != nil || !l.Open.Gives(f.Field) && l.Open.Who == nil)
-		}); i >= 0 {
+		i := slices.IndexFunc(check.Findings, func(f procedure.Finding) bool {
+			return cases.IsBlocking(f) && f.Field != "" && (sample[f.Field] != nil || (!l.Open.Gives(f.Field) && l.Open.Who == nil))
+		})
+		if i >= 0 {
 			refusals = append(refusals, check.Findings[i].Message)
 		}
 	}

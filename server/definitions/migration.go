@@ -153,7 +153,7 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 	who := access.From(ctx)
 	withdraws := s.isWaiting(m) && !in.Body.Agree
 	switch {
-	case m.ID != in.Body.ID || m.State != record.MigrationProposed && !withdraws:
+	case m.ID != in.Body.ID || (m.State != record.MigrationProposed && !withdraws):
 		return nil, procedure.Conflictf("definition.unproposed", "这一批已经不在等复核，请刷新以后再看。")
 	case !in.Body.Agree:
 		m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason)
@@ -171,7 +171,8 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 	case m.Version != d.Version:
 		return nil, errNewerVersion
 	}
-	if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "改按新版办理"}, record.Act{User: m.By.User}); err != nil {
+	err = s.Access.RequireTwoPeople(ctx, access.Step{Title: "改按新版办理"}, record.Act{User: m.By.User})
+	if err != nil {
 		return nil, err
 	}
 	m.State, m.Confirmed = record.MigrationRunning, who.User.Name

@@ -77,7 +77,8 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 	if out.Imported, err = s.Definitions.CountImportedRows(ctx, d.Kind); err != nil {
 		return nil, err
 	}
-	if all = slices.DeleteFunc(all, func(c record.Case) bool { return c.Number <= in.After }); len(all) > casesPerRequest {
+	all = slices.DeleteFunc(all, func(c record.Case) bool { return c.Number <= in.After })
+	if len(all) > casesPerRequest {
 		all, out.Next = all[:casesPerRequest], all[casesPerRequest-1].Number
 	}
 	out.Items = make([]MigrationRow, len(all))
@@ -199,7 +200,9 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 		t.isBusy = true
 		return t, nil
 	}
-	old, next, fit := t.old, t.next, t.fit
+	old := t.old
+	next := t.next
+	fit := t.fit
 	asking, cancel := context.WithTimeout(ctx, cases.SendBudget)
 	defer cancel()
 	if t.at, err = s.Cases.Engine.Position(asking, number); err != nil || t.at.Version != t.kase.Version {

@@ -229,7 +229,9 @@ func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revis
 	if err != nil {
 		return nil, err
 	}
-	d.Proposer, d.ProposerName, d.Declined = who.User.ID, who.User.Name, ""
+	d.Proposer = who.User.ID
+	d.ProposerName = who.User.Name
+	d.Declined = ""
 	if second {
 		return s.saveDefinition(ctx, d, nil, d.auditEntry("提请发布事项"))
 	}
@@ -239,7 +241,11 @@ func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revis
 // putInForce publishes the draft as the next version, and reopens a retired procedure. confirmed is the second person's name, or "".
 func (s *Service) putInForce(ctx context.Context, d loadedDefinition, confirmed string) (*rest.Reply[DefinitionView], error) {
 	v := &record.DefinitionVersion{By: d.ProposerName, Confirmed: confirmed, At: s.Clock.Now(), Text: d.Draft}
-	d.Version, d.Draft, d.Retired, d.Proposer, d.ProposerName = d.Version+1, nil, false, "", ""
+	d.Version = d.Version + 1
+	d.Draft = nil
+	d.Retired = false
+	d.Proposer = ""
+	d.ProposerName = ""
 	entry := d.auditEntry(fmt.Sprintf("发布事项第 %d 版", d.Version))
 	entry.Changes = []record.AuditChange{{Name: "摘要", After: flow.Digest(v.Text)}}
 	for _, c := range s.diffDefinitions(d.inForce, d.text) {
@@ -266,7 +272,8 @@ func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[Defini
 		return nil, err
 	}
 	if in.Body.Agree {
-		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "发布事项"}, record.Act{User: d.Proposer}); err != nil {
+		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "发布事项"}, record.Act{User: d.Proposer})
+		if err != nil {
 			return nil, err
 		}
 		if err := s.requireRehearsedDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
@@ -274,7 +281,9 @@ func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[Defini
 		}
 		return s.putInForce(ctx, d, access.From(ctx).User.Name)
 	}
-	d.Proposer, d.ProposerName, d.Declined = "", "", strings.TrimSpace(in.Body.Reason)
+	d.Proposer = ""
+	d.ProposerName = ""
+	d.Declined = strings.TrimSpace(in.Body.Reason)
 	if d.Declined == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 	}

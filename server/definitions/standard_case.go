@@ -23,7 +23,8 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 	}
 	var holders []procedure.Holder
 	stage, exists := t.next.Procedure.Stage(t.rerated.Approval)
-	if seat := stage.Seat; exists && t.kase.ClosedAt == nil && seat.Where != procedure.AtTarget && seat.Role != procedure.Service {
+	seat := stage.Seat
+	if exists && t.kase.ClosedAt == nil && seat.Where != procedure.AtTarget && seat.Role != procedure.Service {
 		holders, err = s.Cases.People.Holders(ctx, procedure.HolderQuery{
 			Seat:     procedure.Seat{Role: seat.Role, Where: seat.Where, Units: seat.Units},
 			District: t.kase.District, InitiatorUnit: t.kase.Unit, Communities: t.fit.Facts.Communities, Day: s.Clock.Today()})

@@ -88,7 +88,8 @@ func (s *Service) findAdministrators(ctx context.Context, p procedure.Procedure)
 	tree := record.Tree(units)
 	all, err := s.Cases.FindOfficers(ctx, p.District, []procedure.Role{procedure.Admin})
 	for _, street := range []string{tree.Successor(p.Street), ""} {
-		if own := slicex.Filter(all, func(h procedure.Holder) bool { return tree.StreetOf(h.Unit) == street }); len(own) > 0 {
+		own := slicex.Filter(all, func(h procedure.Holder) bool { return tree.StreetOf(h.Unit) == street })
+		if len(own) > 0 {
 			return own, nil
 		}
 	}

@@ -32,7 +32,8 @@ func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error 
 		case len(arrears) == 0:
 			continue
 		default:
-			if err := s.askApprover(ctx, m, t, strings.Join(slicex.Map(arrears, procedure.Arrear.Describe), "；")); err != nil {
+			err := s.askApprover(ctx, m, t, strings.Join(slicex.Map(arrears, procedure.Arrear.Describe), "；"))
+			if err != nil {
 				return err
 			}
 		}
@@ -58,7 +59,8 @@ func (s *Service) findEndedArrears(ctx context.Context, m record.Migration, t *m
 	if t.standard == nil {
 		t.rerated.Approval = t.next.Definition.UsualApproval()
 	} else {
-		if t.rerated, err = t.standard.Apply(ctx, s.Cases.FormReads, findLastPaidForm(events), t.filer(), *t.kase.ClosedAt); err != nil {
+		t.rerated, err = t.standard.Apply(ctx, s.Cases.FormReads, findLastPaidForm(events), t.filer(), *t.kase.ClosedAt)
+		if err != nil {
 			return nil, err
 		}
 		if due, err = s.findArrears(ctx, t, events, m.From, approver); err != nil {

@@ -18,7 +18,8 @@ func TestACopyHasTheFormatThatItsClientKnows(t *testing.T) {
 	copyWith := func(body servertest.Object) *flow.Definition {
 		return new(servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", body)).Definition)
 	}
-	earlier, latest := copyWith(servertest.Object{"template": "relief"}), copyWith(servertest.Object{"template": "relief", "format": flow.Format})
+	earlier := copyWith(servertest.Object{"template": "relief"})
+	latest := copyWith(servertest.Object{"template": "relief", "format": flow.Format})
 	require.False(t, earlier.DeclaresMeanings())
 	require.Nil(t, earlier.Stage("appraise").Supplement)
 	require.NotNil(t, latest.Stage("appraise").Supplement)

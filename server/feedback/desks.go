@@ -32,7 +32,8 @@ type roster struct {
 }
 
 func (s *Service) loadRoster(ctx context.Context) (r roster, err error) {
-	if r.posts, err = s.Access.Reader.Officers(ctx, s.Clock.Today(), procedure.Admin, procedure.Supervision, procedure.Auditor); err != nil {
+	r.posts, err = s.Access.Reader.Officers(ctx, s.Clock.Today(), procedure.Admin, procedure.Supervision, procedure.Auditor)
+	if err != nil {
 		return r, err
 	}
 	r.units, err = s.Access.Units(ctx)

@@ -144,9 +144,13 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 		if e.Kind != k {
 			continue
 		}
-		v.By, v.ByName, v.At = e.By, e.ByName, &e.At
+		v.By = e.By
+		v.ByName = e.ByName
+		v.At = &e.At
 		if e.Subject != "" {
-			v.Subject, v.Text, v.Changed = e.Subject, e.Text, true
+			v.Subject = e.Subject
+			v.Text = e.Text
+			v.Changed = true
 		}
 	}
 	return v

@@ -100,7 +100,7 @@ func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*
 // batchView returns b with flags that say whether the given user may now confirm, run, stop or resume it.
 func batchView(who *access.Principal, b ops.Batch) BatchView {
 	acts := who.Has(access.Operators...)
-	other := !b.Second || b.Confirmer != "" && b.Confirmer != who.User.ID
+	other := !b.Second || (b.Confirmer != "" && b.Confirmer != who.User.ID)
 	left := b.Counts.Planned+b.Counts.Sent > 0
 	return BatchView{Batch: b, May: BatchRights{
 		Confirm: b.Second && b.State == ops.BatchDraft && b.Confirmer == "" && b.By != who.User.ID && who.Has(access.Confirmers...),
@@ -168,7 +168,9 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
 	area := monitoredArea(ctx)
 	who := access.From(ctx)
-	a.By, a.ByName, a.Post = who.User.ID, who.User.Title(), who.Active.ID
+	a.By = who.User.ID
+	a.ByName = who.User.Title()
+	a.Post = who.Active.ID
 	a.At = s.Clock.Now()
 	if err := s.requireSecondForBatch(ctx, area, id, a.What); err != nil {
 		return nil, err

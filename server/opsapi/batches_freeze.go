@@ -96,7 +96,7 @@ func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string
 	if err != nil {
 		return err
 	}
-	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return !t.Unfinished() || stage != "" && t.Stage != stage })
+	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return !t.Unfinished() || (stage != "" && t.Stage != stage) })
 	if len(tasks) == 0 && stage == "" { // it is shown, with why nothing can be done
 		return f.add(a)
 	}

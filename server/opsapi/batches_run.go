@@ -117,7 +117,9 @@ func (s *Service) dryRunItem(ctx context.Context, order RemedyOrder, item *ops.B
 		item.Plan, err = s.planEngineRepair(ctx, order.Remedy, item.Number)
 	}
 	if why := rest.Refusal(err); why != "" {
-		item.State, item.Plan, item.Place = ops.ItemSkipped, why, ""
+		item.State = ops.ItemSkipped
+		item.Plan = why
+		item.Place = ""
 		return a, nil
 	}
 	return a, err

@@ -172,7 +172,9 @@ func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAs
 // actOnIncident applies a (acknowledge, assign, comment or close) to an incident in the caller's name, and returns the updated view.
 func (s *Service) actOnIncident(ctx context.Context, id string, a ops.Act) (*rest.Reply[IncidentView], error) {
 	who := access.From(ctx)
-	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()
+	a.By = who.User.ID
+	a.ByName = who.User.Title()
+	a.At = s.Clock.Now()
 	i, err := s.Incidents.ActOnIncident(ctx, monitoredArea(ctx), id, a)
 	if err != nil {
 		return nil, err

@@ -70,7 +70,8 @@ func (s *Service) confirmAdminChange(ctx context.Context, area string, p ops.Pro
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
 	defer s.Cases.StaffChanged(ctx)
-	if _, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), opinion, s.Clock.Now()); err != nil {
+	_, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), opinion, s.Clock.Now())
+	if err != nil {
 		return nil, err
 	}
 	if w.Factor || w.Identity != nil || w.Workplace != nil {
@@ -172,7 +173,8 @@ func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 	}
 	ctx = withDecidingPost(ctx, p)
 	if p.State == ops.Pending {
-		if err := s.Access.RequireTwoPeople(ctx, access.Step{Title: p.Label}, record.Act{User: p.By, At: p.At}); err != nil {
+		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: p.Label}, record.Act{User: p.By, At: p.At})
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -147,7 +147,9 @@ func (s *Service) proposeRepair(ctx context.Context, order RemedyOrder, p ops.Pr
 	}
 	who := access.From(ctx)
 	p.Remedy, p.Label, p.Reason = order.Remedy, order.Remedy.Label(), order.Reason
-	p.By, p.ByName, p.Post = who.User.ID, who.User.Title(), who.Active.ID
+	p.By = who.User.ID
+	p.ByName = who.User.Title()
+	p.Post = who.Active.ID
 	p.At, p.State = s.Clock.Now(), ops.Pending
 	if p.Recused, err = s.findRecusedConfirmers(ctx, p); err != nil {
 		return nil, err

@@ -35,7 +35,9 @@ func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, 
 	if err != nil {
 		return r, err
 	}
-	r.Outcome, r.Text, r.Until = v.Outcome, v.Text, v.Until
+	r.Outcome = v.Outcome
+	r.Text = v.Text
+	r.Until = v.Until
 	r.Mended = v.Outcome == ops.Mended || v.Outcome == ops.Gone
 	if v.Outcome == ops.Mended { // the detectors have written so themselves
 		return r, nil
@@ -124,7 +126,9 @@ func (s *Service) blocksTask(ctx context.Context, incident string, a ops.Affecte
 // recordOutcome appends a to an incident's history in the caller's name. It tries up to five times if other writes come first.
 func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act) error {
 	who := access.From(ctx)
-	a.By, a.ByName, a.At = who.User.ID, who.User.Title(), s.Clock.Now()
+	a.By = who.User.ID
+	a.ByName = who.User.Title()
+	a.At = s.Clock.Now()
 	var refusal *procedure.Error
 	for range 5 {
 		now, err := s.Incidents.Incident(ctx, area, id)

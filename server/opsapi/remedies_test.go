@@ -243,26 +243,26 @@ func TestRemedy_Outcomes(t *testing.T) {
 		text   string
 		mended bool
 	}{
-		"mended by it": {nil, func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil }, ops.Mended,
-			"原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。", true},
-		"gone before it": {func(w *servertest.World, i *ops.Incident) { i.Missing = ago(w, 40*time.Second) },
-			func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil }, ops.Gone, "原因已消除：处置以前，从 09:59:20 起就已检测不到。", true},
-		"still there": {nil, nil, ops.Stands, "已办 1 件；原因尚在：卡住了。重试要过一会儿才有结果，请看下一次检测（每分钟一次）。", false},
-		"not known yet": {nil, func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil }, ops.Waiting,
-			"已办 1 件；原因从 10:00:00 起检测不到；可能再来，10:00:30 以后的检测（每分钟一次）仍看不到，才算消除。", false},
-		"closed by somebody": {nil, func(_ *servertest.World, i *ops.Incident) error { i.State, i.Quiet = ops.Resolved, true; return nil }, ops.Closed,
-			"已办 1 件；这件事已有人人工关闭，原因是否消除没有再检测。", false},
-		"the detectors do not come to an end": {nil, func(*servertest.World, *ops.Incident) error { return errors.New("no engine") }, ops.Unknown,
-			"已办 1 件；检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。", false},
-		"its detector fails": {nil, func(w *servertest.World, _ *ops.Incident) error {
+		"mended by it": {before: nil, sweep: func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil }, want: ops.Mended,
+			text: "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。", mended: true},
+		"gone before it": {before: func(w *servertest.World, i *ops.Incident) { i.Missing = ago(w, 40*time.Second) },
+			sweep: func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil }, want: ops.Gone, text: "原因已消除：处置以前，从 09:59:20 起就已检测不到。", mended: true},
+		"still there": {before: nil, want: ops.Stands, text: "已办 1 件；原因尚在：卡住了。重试要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
+		"not known yet": {before: nil, sweep: func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil }, want: ops.Waiting,
+			text: "已办 1 件；原因从 10:00:00 起检测不到；可能再来，10:00:30 以后的检测（每分钟一次）仍看不到，才算消除。"},
+		"closed by somebody": {before: nil, sweep: func(_ *servertest.World, i *ops.Incident) error { i.State, i.Quiet = ops.Resolved, true; return nil }, want: ops.Closed,
+			text: "已办 1 件；这件事已有人人工关闭，原因是否消除没有再检测。"},
+		"the detectors do not come to an end": {before: nil, sweep: func(*servertest.World, *ops.Incident) error { return errors.New("no engine") }, want: ops.Unknown,
+			text: "已办 1 件；检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"},
+		"its detector fails": {before: nil, sweep: func(w *servertest.World, _ *ops.Incident) error {
 			ran(w, ops.Run{Kind: ops.Retrying, Error: "no database"}, 0)
 			return nil
-		}, ops.Unknown, "已办 1 件；「反复重试」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。", false},
-		"it stands still for another reason": {nil, func(w *servertest.World, i *ops.Incident) error {
+		}, want: ops.Unknown, text: "已办 1 件；「反复重试」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"},
+		"it stands still for another reason": {before: nil, sweep: func(w *servertest.World, i *ops.Incident) error {
 			i.State = ops.Resolved
 			w.Finds(ops.Retrying, ops.Finding{Sentence: procedure.Sentence{Text: "「写入记录」第 3 次重试仍失败：磁盘已满"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-014"}}})
 			return nil
-		}, ops.Stands, "已办 1 件；这个原因已检测不到，但办件还因别的原因停住：「写入记录」第 3 次重试仍失败：磁盘已满。", false},
+		}, want: ops.Stands, text: "已办 1 件；这个原因已检测不到，但办件还因别的原因停住：「写入记录」第 3 次重试仍失败：磁盘已满。"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -274,7 +274,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 			if c.sweep != nil {
 				w.Inspector.Sweeping = func(context.Context) error {
 					i, err := w.Store.Incident(t.Context(), "/", retries)
-					if err := errors.Join(err, c.sweep(w, &i)); err != nil || i.State == ops.Open && i.Missing == nil {
+					if err := errors.Join(err, c.sweep(w, &i)); err != nil || (i.State == ops.Open && i.Missing == nil) {
 						return err // it is as it was
 					}
 					return w.Alter(retries, func(now *ops.Incident) { *now = i })

@@ -98,12 +98,12 @@ func TestRuns_Fresh(t *testing.T) {
 		lag  time.Duration
 		want module.Condition
 	}{
-		{nil, 0, module.Condition{Level: module.LevelDown, Text: "还没有检测过"}},
-		{[]RunView{run("超期未办", &ok), run("无人可办", nil)}, -time.Second, module.Condition{Level: module.LevelDown, Text: "「无人可办」的检测从未成功，清单不完整"}},
-		{[]RunView{run("超期未办", &ok)}, 45 * time.Second, module.Condition{Level: module.LevelNormal, Text: "检测于 45 秒前"}},
-		{[]RunView{run("超期未办", &ok)}, ops.LateAfter, module.Condition{Level: module.LevelNormal, Text: "检测于 2 分钟前"}},
-		{[]RunView{run("超期未办", &ok)}, ops.LateAfter + time.Second, module.Condition{Level: module.LevelDegraded, Text: "数据滞后 2 分钟"}},
-		{[]RunView{run("超期未办", &ok)}, ops.LostAfter + time.Second, module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，清单不能作为依据"}},
+		{runs: nil, lag: 0, want: module.Condition{Level: module.LevelDown, Text: "还没有检测过"}},
+		{runs: []RunView{run("超期未办", &ok), run("无人可办", nil)}, lag: -time.Second, want: module.Condition{Level: module.LevelDown, Text: "「无人可办」的检测从未成功，清单不完整"}},
+		{runs: []RunView{run("超期未办", &ok)}, lag: 45 * time.Second, want: module.Condition{Level: module.LevelNormal, Text: "检测于 45 秒前"}},
+		{runs: []RunView{run("超期未办", &ok)}, lag: ops.LateAfter, want: module.Condition{Level: module.LevelNormal, Text: "检测于 2 分钟前"}},
+		{runs: []RunView{run("超期未办", &ok)}, lag: ops.LateAfter + time.Second, want: module.Condition{Level: module.LevelDegraded, Text: "数据滞后 2 分钟"}},
+		{runs: []RunView{run("超期未办", &ok)}, lag: ops.LostAfter + time.Second, want: module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，清单不能作为依据"}},
 	} {
 		require.Equal(t, c.want, RunsView{Runs: c.runs, Lag: int64(c.lag / time.Second)}.freshness())
 	}

@@ -150,7 +150,8 @@ func withNamesOn(units map[string]record.Unit, day calendar.Date) map[string]rec
 
 // streetNameOf returns the name of a community's street. It is empty for other units, and if the community's name includes it.
 func streetNameOf(units map[string]record.Unit, code string) string {
-	if u := units[code]; u.Level == procedure.Community && !strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
+	u := units[code]
+	if u.Level == procedure.Community && !strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
 		return units[u.Parent].Name
 	}
 	return ""

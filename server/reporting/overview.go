@@ -166,7 +166,8 @@ func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, other
 		if k.Open+k.Ended == 0 {
 			continue
 		}
-		if i := slices.IndexFunc(s.Topics, func(t record.Topic) bool { return slices.Contains(t.Kinds, p.Kind) }); i >= 0 {
+		i := slices.IndexFunc(s.Topics, func(t record.Topic) bool { return slices.Contains(t.Kinds, p.Kind) })
+		if i >= 0 {
 			topics[i].Kinds = append(topics[i].Kinds, k)
 		} else {
 			others = append(others, k)

@@ -74,7 +74,8 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 		case form.unseen || slices.Contains(form.hidden, p.Field):
 			delete(last, p.Title)
 		case isFilled(cell.Value):
-			if old, had := last[p.Title]; had && record.NormalizeName(string(old.Value)) != record.NormalizeName(string(cell.Value)) {
+			old, had := last[p.Title]
+			if had && record.NormalizeName(string(old.Value)) != record.NormalizeName(string(cell.Value)) {
 				entries[0].Replaced = append(entries[0].Replaced, [2]record.RegisterCell{old, cell})
 			}
 			last[p.Title] = cell

@@ -76,7 +76,8 @@ func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units
 	line := []any{cellText(row.Name, units)}
 	for _, c := range columns[1:] {
 		var value any
-		if i := slices.IndexFunc(row.Cells, func(cell record.RegisterCell) bool { return cell.Title == c.Title }); i >= 0 {
+		i := slices.IndexFunc(row.Cells, func(cell record.RegisterCell) bool { return cell.Title == c.Title })
+		if i >= 0 {
 			value = cellValue(row.Cells[i], c, units)
 		}
 		line = append(line, value)

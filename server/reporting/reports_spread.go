@@ -36,7 +36,9 @@ func summarizeDurations(sums []record.SpellSum) (f Figures) {
 		f.Yellow += s.Yellow
 		f.Red += s.Red
 	}
-	f.Median, f.P90, f.Longest = days.percentile(50), days.percentile(90), days.percentile(100)
+	f.Median = days.percentile(50)
+	f.P90 = days.percentile(90)
+	f.Longest = days.percentile(100)
 	f.LatePercent, f.ReturnedPercent = percent(f.Late, f.Dated), percent(f.Returned, f.Count)
 	return f
 }

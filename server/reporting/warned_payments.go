@@ -25,7 +25,7 @@ func showsContractsOf(unit string, units map[string]record.Unit, scope record.Sc
 		return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(path, g.Paths))
 	})
 	chosen, isKnown := units[f.Unit]
-	isChosen := f.Unit == "" || isKnown && access.IsBelowAny(path, []string{chosen.Path})
+	isChosen := f.Unit == "" || (isKnown && access.IsBelowAny(path, []string{chosen.Path}))
 	return seesUnit && isChosen && f.Kind == ""
 }
 

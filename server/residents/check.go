@@ -80,7 +80,10 @@ func (s *Service) resolveVersion(ctx context.Context, b UnsentForm) (*flow.Publi
 		if err != nil {
 			return nil, who, err
 		}
-		p.Kind, p.Version, who.District, who.Filed = k.Kind, k.Version, k.District, k.StartedAt
+		p.Kind = k.Kind
+		p.Version = k.Version
+		who.District = k.District
+		who.Filed = k.StartedAt
 	} else if !p.Public {
 		return nil, who, cases.ErrNoProcedure
 	}

@@ -110,7 +110,7 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 		}
 		for _, u := range units {
 			if u.Level == version.Definition.ConcernedLevel() && !u.Disabled && record.Tree(units).IsOfferedAt(p, u.Code) {
-				form.Communities = append(form.Communities, PublicCommunity{u.Code, u.Name, units[u.Parent].Name})
+				form.Communities = append(form.Communities, PublicCommunity{Code: u.Code, Name: u.Name, Street: units[u.Parent].Name})
 			}
 		}
 		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int { return cmp.Compare(units[a.Code].Path, units[b.Code].Path) })
@@ -225,7 +225,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 		return nil, err
 	}
 	s.startCase(ctx, *stored)
-	return rest.Answer(PublicReceipt{stored.Case, code, version.Definition.Classify(form).Urgent, s.sendsSMS(version.Definition, form)}), nil
+	return rest.Answer(PublicReceipt{Number: stored.Case, Code: code, Urgent: version.Definition.Classify(form).Urgent, Texted: s.sendsSMS(version.Definition, form)}), nil
 }
 
 // startCase sends a stored filing to the engine. A failure is only logged, because the relay sends it again.
@@ -266,7 +266,8 @@ func (s *Service) storePublicFiling(ctx context.Context, p procedure.Procedure, 
 		audience = personal.Complainer
 	}
 	told := personal.NoticeVersion(audience, notice)
-	if err := s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+	err = s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version)
+	if err != nil {
 		return nil, err
 	}
 	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})

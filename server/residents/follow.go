@@ -214,7 +214,7 @@ func withoutRepeatedLevel(unit, does string) string {
 // addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished task sets f.Sentence.
 // It skips the confirmation of a correction, which is no step of the resident's matter, and what is internal in d.
 func (f *Followed) addTask(t record.Task, d *flow.Definition) {
-	concernsResident := func(o procedure.Option) bool { return o.Resident != "" || o.Told && o.Answer == t.Answer }
+	concernsResident := func(o procedure.Option) bool { return o.Resident != "" || (o.Told && o.Answer == t.Answer) }
 	isInternal := d.IsInternal(t.Stage, t.Answer) && !slices.ContainsFunc(t.Options, concernsResident)
 	if t.Stage == procedure.ConfirmationStage || isInternal {
 		return
@@ -230,13 +230,13 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 		switch {
 		case isAnswerable(t) && o.Resident != "" && !isSupplement(o):
 			if !slices.ContainsFunc(f.Asks, func(a FollowedAsk) bool { return a.Answer == o.Answer }) {
-				f.Asks = append(f.Asks, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
+				f.Asks = append(f.Asks, FollowedAsk{Task: t.ID, Answer: o.Answer, Label: o.Resident, Opinion: o.Opinion})
 			}
 		case t.State != record.TaskDone || o.Answer != t.Answer:
 		case t.ActorUser == procedure.ResidentOf("").User:
-			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, "您答复：" + o.Resident, t.Opinion})
+			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: "您答复：" + o.Resident, Note: t.Opinion})
 		case o.Told:
-			f.Steps = append(f.Steps, FollowedStep{*t.ClosedAt, who + d.DescribeRequest(t.Stage, o.Answer) + "：" + o.Word(), t.Opinion})
+			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + d.DescribeRequest(t.Stage, o.Answer) + "：" + o.Word(), Note: t.Opinion})
 		case o.IsCallBack():
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "记下您的答复：" + o.Resident})
 		default:

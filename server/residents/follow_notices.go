@@ -13,7 +13,7 @@ import (
 func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk) error {
 	notices, err := s.Cases.Reader.CaseNotices(ctx, desk.Case.Number)
 	for _, n := range notices {
-		f.Steps = append(f.Steps, FollowedStep{n.From, "已公布：" + n.Title, n.Text})
+		f.Steps = append(f.Steps, FollowedStep{At: n.From, Text: "已公布：" + n.Title, Note: n.Text})
 		if s.Cases.TakesObjections(desk.Case, n) {
 			f.Display = n.ID
 		}

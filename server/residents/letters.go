@@ -83,7 +83,7 @@ func (s *Service) loadLetters(ctx context.Context, desk record.Desk) (all []docu
 func (s *Service) followedLetters(ctx context.Context, desk record.Desk) (all []FollowedLetter, _ error) {
 	letters, err := s.loadLetters(ctx, desk)
 	for _, d := range slices.Backward(letters) {
-		all = append(all, FollowedLetter{d.ID, d.Title, d.At, d.Used})
+		all = append(all, FollowedLetter{ID: d.ID, Title: d.Title, At: d.At, Replaced: d.Used})
 	}
 	return all, err
 }

@@ -173,7 +173,8 @@ func (s *Service) raiseObjection(ctx context.Context, code string, k record.Case
 			}
 		}
 		told := personal.NoticeVersion(personal.Objector, o.Privacy)
-		if err := s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version); err != nil {
+		err := s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version)
+		if err != nil {
 			return nil, err
 		}
 		c := procedure.Command{Case: k.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
@@ -194,7 +195,8 @@ func (s *Service) listCaseObjections(ctx context.Context, in *rest.CasePath) (*r
 }
 
 func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[ObjectionReply]) (*rest.Reply[cases.CaseObjections], error) {
-	if err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer); err != nil {
+	err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer)
+	if err != nil {
 		return nil, err
 	}
 	return s.listCaseObjections(ctx, &in.CasePath)

@@ -35,9 +35,10 @@ type ResidentObjection struct {
 // availableObjection returns what the resident can request now: to separate a merged case or reopen a completed one; else nil.
 func (s *Service) availableObjection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
 	if k.State.Open() && k.JoinedTo != "" && k.Suspended == nil {
-		return &ResidentObjection{FollowedAsk{k.Number, separate, "不是同一件事，或者还没有解决", true}, "提交以后，您报的事单独办理。"}, nil
+		return &ResidentObjection{FollowedAsk{Task: k.Number, Answer: separate, Label: "不是同一件事，或者还没有解决", Opinion: true}, "提交以后，您报的事单独办理。"}, nil
 	}
-	if kind, _ := s.Cases.Procedure(k.Kind); k.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
+	kind, _ := s.Cases.Procedure(k.Kind)
+	if k.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
 		return nil, nil
 	}
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
@@ -48,7 +49,7 @@ func (s *Service) availableObjection(ctx context.Context, k record.Case, d *flow
 	if err != nil || !last.Due.After(s.Clock.Now()) {
 		return nil, err
 	}
-	return &ResidentObjection{FollowedAsk{k.Number, reopen, "没有解决，要求重办", true}, "最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。"}, nil
+	return &ResidentObjection{FollowedAsk{Task: k.Number, Answer: reopen, Label: "没有解决，要求重办", Opinion: true}, "最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。"}, nil
 }
 
 // formatDeadline formats the last day of a deadline, with the time unless it ends at midnight.

@@ -42,7 +42,7 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 		audience = personal.Complainer
 	}
 	call := rest.CallOf(ctx)
-	slip := ResidentSlip{CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), s.privacyNotice(d.Definition, audience), s.sendsSMS(d.Definition, form)}
+	slip := ResidentSlip{Code: CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), Notice: s.privacyNotice(d.Definition, audience), Texted: s.sendsSMS(d.Definition, form)}
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
 	return rest.ReplyOf(slip, s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry))
 }

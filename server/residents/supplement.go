@@ -104,7 +104,7 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 		Notice: s.privacyNotice(d, audienceOf(d))}
 	for _, o := range t.Options {
 		if isSupplement(o) {
-			c.Answers = append(c.Answers, FollowedAsk{t.ID, o.Answer, o.Resident, o.Opinion})
+			c.Answers = append(c.Answers, FollowedAsk{Task: t.ID, Answer: o.Answer, Label: o.Resident, Opinion: o.Opinion})
 		}
 	}
 	c.addRequestedChanges(desk.Tasks, t)
@@ -223,7 +223,11 @@ func (s *Service) storeSupplement(ctx context.Context, filed record.Command, b R
 	if c.Papers, err = s.Cases.NewFormAttachments(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
 		return nil, err
 	}
-	c.Files, c.Action, c.Task, c.Answer, c.Opinion = record.AppendAttachmentIDs(nil, c.Papers), procedure.ActAnswer, b.Task, b.Answer, b.Opinion
+	c.Files = record.AppendAttachmentIDs(nil, c.Papers)
+	c.Action = procedure.ActAnswer
+	c.Task = b.Task
+	c.Answer = b.Answer
+	c.Opinion = b.Opinion
 	return s.storeResidentCommand(ctx, filed, c)
 }
 

@@ -29,5 +29,5 @@ func Compressed(next http.Handler) http.Handler {
 // MayCompress reports whether the API response to r is safe from BREACH: r is a GET, and same-origin or over plain HTTP.
 func (p Proxies) MayCompress(r *http.Request) bool {
 	site := r.Header.Get("Sec-Fetch-Site") // browsers send it over TLS alone
-	return r.Method == http.MethodGet && (site == "same-origin" || site == "" && !p.OverTLS(r))
+	return r.Method == http.MethodGet && (site == "same-origin" || (site == "" && !p.OverTLS(r)))
 }

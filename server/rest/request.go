@@ -49,7 +49,7 @@ func ReadProxies(list []string) (Proxies, error) {
 
 // OverTLS reports whether the client uses TLS, directly or through a trusted proxy.
 func (p Proxies) OverTLS(r *http.Request) bool {
-	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" && p.isTrustedPeer(r)
+	return r.TLS != nil || (r.Header.Get("X-Forwarded-Proto") == "https" && p.isTrustedPeer(r))
 }
 
 // Client returns the client's IP address, looking through trusted proxies.

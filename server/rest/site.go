@@ -39,14 +39,14 @@ func ReadSite(publicURL, frameOrigins string) (Site, error) {
 	var s Site
 	if publicURL != "" {
 		u, err := url.Parse(publicURL)
-		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" {
+		if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || u.RawQuery != "" || u.Fragment != "" {
 			return Site{}, errors.New("GONGZHI_PUBLIC_URL 应写作 https://vote.example.cn，在网关的子路径下的写作 https://zw.example.cn/gongzhi")
 		}
 		s.Origin, s.Base = originOf(u), u.EscapedPath()
 		if s.Base = strings.TrimSuffix(s.Base, "/"); strings.Trim(s.Base, "/") == "" {
 			s.Base = ""
 		}
-		if !basePattern.MatchString(s.Base) || s.Base != "" && strings.ContainsAny(publicURL, "?#") {
+		if !basePattern.MatchString(s.Base) || (s.Base != "" && strings.ContainsAny(publicURL, "?#")) {
 			return Site{}, errors.New("GONGZHI_PUBLIC_URL 的路径只能用英文字母、数字和 - _ . ~，各段用一个 / 隔开，如 /apps/gongzhi")
 		}
 		if ownPaths.MatchString(s.Base) {

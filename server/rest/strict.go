@@ -70,7 +70,7 @@ var strictFormat = huma.Format{
 			}
 		}
 		if err := json.Unmarshal(data, v); err != nil {
-			return &strictError{"input.type", "", "数据类型不符"}
+			return &strictError{code: "input.type", path: "", text: "数据类型不符"}
 		}
 		return nil
 	},
@@ -126,7 +126,7 @@ func (p *parser) canonicalize(operation string, data []byte) ([]byte, error) {
 // duplicate names, control characters, excessive size and trailing data.
 func (p *parser) parse(data []byte) (any, error) {
 	if !utf8.Valid(data) {
-		return nil, &strictError{"input.encoding", "", "内容不是有效的 UTF-8 文字"}
+		return nil, &strictError{code: "input.encoding", path: "", text: "内容不是有效的 UTF-8 文字"}
 	}
 	p.d = json.NewDecoder(bytes.NewReader(data))
 	p.d.UseNumber()
@@ -135,18 +135,18 @@ func (p *parser) parse(data []byte) (any, error) {
 		return nil, err
 	}
 	if _, err := p.d.Token(); !errors.Is(err, io.EOF) {
-		return nil, &strictError{"input.trailing", "", "内容之后还有多余的数据"}
+		return nil, &strictError{code: "input.trailing", path: "", text: "内容之后还有多余的数据"}
 	}
 	return v, nil
 }
 
 func (p *parser) parseValue(path string, depth int) (any, error) {
 	if depth > maxDepth {
-		return nil, &strictError{"input.depth", "", fmt.Sprintf("层级过深，至多 %d 层", maxDepth)}
+		return nil, &strictError{code: "input.depth", path: "", text: fmt.Sprintf("层级过深，至多 %d 层", maxDepth)}
 	}
 	t, err := p.d.Token()
 	if err != nil {
-		return nil, &strictError{"input.malformed", path, "不是完整有效的 JSON"}
+		return nil, &strictError{code: "input.malformed", path: path, text: "不是完整有效的 JSON"}
 	}
 	switch t := t.(type) {
 	case json.Delim:
@@ -195,17 +195,17 @@ func (p *parser) parseObject(path string, depth int) (any, error) {
 		t, err := p.d.Token()
 		name, ok := t.(string)
 		if err != nil || !ok {
-			return nil, &strictError{"input.malformed", path, "不是完整有效的 JSON"}
+			return nil, &strictError{code: "input.malformed", path: path, text: "不是完整有效的 JSON"}
 		}
 		if err := checkControlCharacters(path, name, false); err != nil {
 			return nil, err
 		}
 		if _, twice := object[name]; twice {
-			return nil, &strictError{"input.duplicate", childPath(path, name), "字段重复出现"}
+			return nil, &strictError{code: "input.duplicate", path: childPath(path, name), text: "字段重复出现"}
 		}
 		p.names++
 		if p.names > maxNames {
-			return nil, &strictError{"input.too_large", "", "字段过多"}
+			return nil, &strictError{code: "input.too_large", path: "", text: "字段过多"}
 		}
 		v, err := p.parseValue(childPath(path, name), depth+1)
 		if err != nil {
@@ -218,7 +218,7 @@ func (p *parser) parseObject(path string, depth int) (any, error) {
 
 func (p *parser) parseClosingDelimiter(path string) error {
 	if _, err := p.d.Token(); err != nil {
-		return &strictError{"input.malformed", path, "不是完整有效的 JSON"}
+		return &strictError{code: "input.malformed", path: path, text: "不是完整有效的 JSON"}
 	}
 	return nil
 }
@@ -240,12 +240,12 @@ func checkControlCharacters(path, s string, lines bool) error {
 		switch {
 		case lines && (r == '\n' || r == '\t'):
 		case r == '\n':
-			return &strictError{"input.control", path, "只能写一行，请删去换行"}
-		case r < 0x20 || r >= 0x7f && r < 0xa0, // C0, DEL, C1
+			return &strictError{code: "input.control", path: path, text: "只能写一行，请删去换行"}
+		case r < 0x20 || (r >= 0x7f && r < 0xa0), // C0, DEL, C1
 			r == 0x2028 || r == 0x2029,                             // line and paragraph separators
 			r >= 0x202a && r <= 0x202e, r >= 0x2066 && r <= 0x2069, // direction overrides
 			r == 0xfeff, r == utf8.RuneError: // byte order mark; what broken escapes become
-			return &strictError{"input.control", path, "含有不可见的控制字符，请删除后重试"}
+			return &strictError{code: "input.control", path: path, text: "含有不可见的控制字符，请删除后重试"}
 		}
 	}
 	return nil
@@ -289,13 +289,13 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 	}
 	switch v := tree.(type) {
 	case string:
-		if t == civilDay || tag.Get("format") == "date" && v != tag.Get("forever") { // forever names a day that means no end
+		if t == civilDay || (tag.Get("format") == "date" && v != tag.Get("forever")) { // forever names a day that means no end
 			if err := calendar.CheckTyped(v); err != nil {
-				return &strictError{"input.date_range", path, err.Error()}
+				return &strictError{code: "input.date_range", path: path, text: err.Error()}
 			}
 		}
 		if tag.Get("blank") == "no" && procedure.IsBlank(v) {
-			return &strictError{"input.short", path, "不能是空的"}
+			return &strictError{code: "input.short", path: path, text: "不能是空的"}
 		}
 		if t.Kind() == reflect.String && tag.Get("text") != "file" {
 			return checkControlCharacters(path, v, tag.Get("text") == "lines")
@@ -316,7 +316,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 		for name := range v {
 			f, known := fields[name]
 			if !known {
-				return &strictError{"input.unknown", childPath(path, name), "不认识的字段（字段名区分大小写）"}
+				return &strictError{code: "input.unknown", path: childPath(path, name), text: "不认识的字段（字段名区分大小写）"}
 			}
 			if err := checkShape(v[name], f.Type, childPath(path, name), f.Tag); err != nil {
 				return err

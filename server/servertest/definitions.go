@@ -40,7 +40,9 @@ func (w *World) Defines(kind procedure.Kind, d *flow.Definition, published bool)
 	w.T.Helper()
 	stored, version := record.Definition{Kind: kind, District: "XW", Draft: d.Text()}, (*record.DefinitionVersion)(nil)
 	if published {
-		stored.Draft, stored.Version, version = nil, 1, &record.DefinitionVersion{By: "示例-陈十", At: w.Now, Text: d.Text()}
+		stored.Draft = nil
+		stored.Version = 1
+		version = &record.DefinitionVersion{By: "示例-陈十", At: w.Now, Text: d.Text()}
 	}
 	require.NoError(w.T, w.SaveDefinition(w.T.Context(), stored, version, record.AuditEntry{}))
 }

@@ -78,7 +78,8 @@ func Supplementing(t *testing.T) *World {
 	review := SampleTask()
 	review.Options = append(review.Options, supplement)
 	w := New(t, func(c *Config) { c.Task = review })
-	w.Kind.Schema, w.Kind.Fixed = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`), []string{"urgent"}
+	w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"},"urgent":{"title":"紧急通道"}}}`)
+	w.Kind.Fixed = []string{"urgent"}
 	w.Kind.Stages[0].Options = review.Options
 	correction := SupplementTask()
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料",

@@ -67,7 +67,8 @@ var town = storetest.Template{Fill: func(ctx context.Context, s *stores.Store) e
 		return err
 	}
 	for _, p := range people {
-		if err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role)); err != nil {
+		err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role))
+		if err != nil {
 			return err
 		}
 	}

@@ -193,8 +193,11 @@ func (s *Service) finishAccountChange(ctx context.Context, code string) (*rest.R
 
 // applyTo returns a with these settings, normalised.
 func (in ServiceSettings) applyTo(a record.ServiceAccount) record.ServiceAccount {
-	a.Name, a.Unit, a.Responsible = strings.TrimSpace(in.Name), in.Unit, strings.TrimSpace(in.Responsible)
-	a.Scopes, a.Kinds = slices.Compact(slices.Sorted(slices.Values(in.Scopes))), slices.Compact(slices.Sorted(slices.Values(in.Kinds)))
+	a.Name = strings.TrimSpace(in.Name)
+	a.Unit = in.Unit
+	a.Responsible = strings.TrimSpace(in.Responsible)
+	a.Scopes = slices.Compact(slices.Sorted(slices.Values(in.Scopes)))
+	a.Kinds = slices.Compact(slices.Sorted(slices.Values(in.Kinds)))
 	a.PerMinute = cmp.Or(in.PerMinute, a.PerMinute, defaultPerMinute)
 	return a
 }
@@ -230,7 +233,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 			continue
 		}
 		p, known := s.Cases.Procedure(kind)
-		if !known || p.Retired || p.District != "" && p.District != a.District {
+		if !known || p.Retired || (p.District != "" && p.District != a.District) {
 			return procedure.Invalidf("service.kinds", "本区没有代码为 %.64s 的事项，或者它已经停用。", kind)
 		}
 		if no := cases.CheckSystemUnit(p, unit); no != nil {

@@ -58,7 +58,7 @@ func checkEventTypes(types []procedure.EventType) error {
 func (s *Service) checkReceiver(address string) error {
 	u, err := url.Parse(address)
 	switch {
-	case err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "http" || strings.ContainsAny(address, " \u3000#"):
+	case err != nil || u.Hostname() == "" || (u.Scheme != "https" && u.Scheme != "http") || strings.ContainsAny(address, " \u3000#"):
 		return procedure.Invalidf("subscription.url", "接收地址应是以 https:// 开头的完整网址，不带空格和 #。")
 	case u.User != nil:
 		return procedure.Invalidf("subscription.url", "接收地址里不要写账号和密码：对方凭签名确认推送来自本系统。")

@@ -83,7 +83,9 @@ func (s *Service) getStatus(ctx context.Context, _ *rest.None) (*rest.Reply[Work
 		return rest.Answer(v), nil
 	}
 	troubles, calls, err := s.Link.Troubles(ctx)
-	v.Title, v.Calls, v.Quota = s.Link.Vendor().Title(), calls, s.Link.Quota
+	v.Title = s.Link.Vendor().Title()
+	v.Calls = calls
+	v.Quota = s.Link.Quota
 	for _, t := range troubles {
 		v.Troubles = append(v.Troubles, t.Text)
 	}

@@ -78,7 +78,8 @@ func (b *Bulk) Write() error {
 	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
 	tx := b.script.TX
 	for piece := range Pieces(b.rows) {
-		if err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{Columns: clauseColumns(b.columns), Values: piece}).Error; err != nil {
+		err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{Columns: clauseColumns(b.columns), Values: piece}).Error
+		if err != nil {
 			return err
 		}
 	}

@@ -67,7 +67,8 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 			return err
 		}
 		all := strings.Join(Map(tables, func(t table) string { return quoteName(t.name) }), ", ")
-		if _, err := tx.Exec(ctx, "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all); err != nil {
+		_, err := tx.Exec(ctx, "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all)
+		if err != nil {
 			return err
 		}
 		if err := checkOnlySeeded(ctx, tx, seeded); err != nil { // again, now that nobody else can write
@@ -261,7 +262,8 @@ func checkOnlySeeded(ctx context.Context, tx pgx.Tx, seeded []TableSum) error {
 	var filled []string
 	for _, t := range seeded {
 		var more bool
-		if err := tx.QueryRow(ctx, "SELECT EXISTS (SELECT 1 FROM "+quoteName(t.Name)+" OFFSET $1)", t.Rows).Scan(&more); err != nil {
+		err := tx.QueryRow(ctx, "SELECT EXISTS (SELECT 1 FROM "+quoteName(t.Name)+" OFFSET $1)", t.Rows).Scan(&more)
+		if err != nil {
 			return fmt.Errorf("look into %s: %w", t.Name, err)
 		}
 		if more {

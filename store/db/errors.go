@@ -51,6 +51,6 @@ func IsDuplicateKey(err error) bool {
 	const uniqueViolation, primaryKey, unique = "23505", 1555, 2067
 	var postgres interface{ SQLState() string }
 	var sqlite interface{ Code() int }
-	return errors.As(err, &postgres) && postgres.SQLState() == uniqueViolation ||
-		errors.As(err, &sqlite) && (sqlite.Code() == primaryKey || sqlite.Code() == unique)
+	return (errors.As(err, &postgres) && postgres.SQLState() == uniqueViolation) ||
+		(errors.As(err, &sqlite) && (sqlite.Code() == primaryKey || sqlite.Code() == unique))
 }

@@ -34,7 +34,8 @@ func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 func (d *DB) SerialScript(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.serial, func(c *Script) error {
 		if d.Postgres() {
-			if err := c.TX.Exec("SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off").Error; err != nil {
+			err := c.TX.Exec("SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off").Error
+			if err != nil {
 				return err
 			}
 		}

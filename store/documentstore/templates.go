@@ -38,7 +38,8 @@ func (r *Reader) DocumentTemplateFile(ctx context.Context, t document.TemplateVe
 		return nil, nil
 	}
 	var row documentTemplateRow
-	if err := r.db.Read(ctx).Where("district = ? AND kind = ? AND version = ?", t.District, t.Kind, t.Version).Take(&row).Error; err != nil {
+	err := r.db.Read(ctx).Where("district = ? AND kind = ? AND version = ?", t.District, t.Kind, t.Version).Take(&row).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the template %s of %s: %w", t.Kind, t.District, err)
 	}
 	return row.Content, nil

@@ -34,7 +34,8 @@ func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 			return err
 		}
 		m.conns = append(m.conns, conn)
-		if _, err := conn.Exec(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0"); err != nil {
+		_, err = conn.Exec(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0")
+		if err != nil {
 			return err
 		}
 	}
@@ -124,7 +125,8 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 	}
 	q := url.Values{}
 	for name, values := range u.Query() {
-		if _, setting := config.RuntimeParams[name]; !setting && name != "password" && name != "default_query_exec_mode" && !strings.HasSuffix(name, "_capacity") {
+		_, setting := config.RuntimeParams[name]
+		if !setting && name != "password" && name != "default_query_exec_mode" && !strings.HasSuffix(name, "_capacity") {
 			q[name] = values
 		}
 	}

@@ -182,7 +182,8 @@ func (s *Store) WithdrawFeedback(ctx context.Context, id string, at time.Time) e
 func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notify.Message, changes map[string]any) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		closed := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Updates(changes)
-		if err := db.RequireChange(closed, "close feedback", db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。")); err != nil {
+		err := db.RequireChange(closed, "close feedback", db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。"))
+		if err != nil {
 			return err
 		}
 		return notifyAndAuditFeedback(tx, what, id, tell)

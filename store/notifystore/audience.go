@@ -33,12 +33,12 @@ type namedPerson struct {
 // holdsPostFor reports whether p still holds the post that m is addressed to. It is always true if m has no case or no unit, or is
 // news of a vote without m.FiledAs, which also goes to helpers from other units.
 func (p namedPerson) holdsPostFor(m notify.Message) bool {
-	if m.Case == "" || m.To.Unit == "" || m.Kind == notify.VoteNews && m.FiledAs == "" {
+	if m.Case == "" || m.To.Unit == "" || (m.Kind == notify.VoteNews && m.FiledAs == "") {
 		return true
 	}
 	role := cmp.Or(m.To.Role, m.FiledAs)
 	return slices.ContainsFunc(p.posts, func(post record.Post) bool {
-		return post.Unit == m.To.Unit && (post.Carries(role) || role == "" && (m.Task == "" || !post.Role.IsReadOnly()))
+		return post.Unit == m.To.Unit && (post.Carries(role) || (role == "" && (m.Task == "" || !post.Role.IsReadOnly())))
 	})
 }
 

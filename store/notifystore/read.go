@@ -46,7 +46,8 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 	}
 	ids := db.Map(page.Items, func(d notify.Delivery) string { return d.ID })
 	var asking []string
-	if err := r.db.Read(ctx).Model(&deliveryRow{}).Where("id IN ?", ids).Where(unread).Pluck("id", &asking).Error; err != nil {
+	err = r.db.Read(ctx).Model(&deliveryRow{}).Where("id IN ?", ids).Where(unread).Pluck("id", &asking).Error
+	if err != nil {
 		return page, fmt.Errorf("read which messages are unread: %w", err)
 	}
 	for i, d := range page.Items {

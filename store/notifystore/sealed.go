@@ -27,7 +27,7 @@ type choiceSecrets struct {
 // encryptChoice returns the row of a user's preferences, with the addresses and the secret encrypted.
 func (r *Reader) encryptChoice(user string, c notify.Choice) (choiceRow, error) {
 	doc := choiceDoc{Choice: c}
-	if e := (choiceSecrets{c.URL, c.Secret, c.Address, c.Phone}); e != (choiceSecrets{}) {
+	if e := (choiceSecrets{URL: c.URL, Secret: c.Secret, Address: c.Address, Phone: c.Phone}); e != (choiceSecrets{}) {
 		text, err := db.Encode(e)
 		if err != nil {
 			return choiceRow{}, err
@@ -35,7 +35,10 @@ func (r *Reader) encryptChoice(user string, c notify.Choice) (choiceRow, error) 
 		if doc.Sealed, err = r.core.Vault().Seal(text, user); err != nil {
 			return choiceRow{}, err
 		}
-		doc.URL, doc.Secret, doc.Address, doc.Phone = "", "", "", ""
+		doc.URL = ""
+		doc.Secret = ""
+		doc.Address = ""
+		doc.Phone = ""
 	}
 	body, err := db.Encode(doc)
 	return choiceRow{UserID: user, Body: body}, err

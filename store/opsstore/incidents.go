@@ -223,7 +223,7 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 		}
 		rows = append(rows, row)
 		for n, e := range change.History {
-			entries = append(entries, entryRow{i.ID, old.Entries + int64(n) + 1, db.Micros(e.At), e.By, e.ByName, e.What, e.Text})
+			entries = append(entries, entryRow{Incident: i.ID, N: old.Entries + int64(n) + 1, At: db.Micros(e.At), ByUser: e.By, ByName: e.ByName, What: e.What, Text: e.Text})
 		}
 		if affected == old.Affected {
 			continue
@@ -232,7 +232,7 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 			moved = append(moved, i.ID)
 		}
 		for _, a := range i.Cases {
-			cases = append(cases, affectedRow{i.ID, a.Number, a.Task})
+			cases = append(cases, affectedRow{Incident: i.ID, CaseNumber: a.Number, Task: a.Task})
 		}
 	}
 	if len(rows) == 0 {

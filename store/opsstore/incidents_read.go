@@ -198,7 +198,9 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 	if err != nil {
 		return c, fmt.Errorf("count incidents: %w", err)
 	}
-	kinds, states, units := map[ops.Kind]int{}, map[ops.State]int{}, map[string]int{}
+	kinds := map[ops.Kind]int{}
+	states := map[ops.State]int{}
+	units := map[string]int{}
 	kindRows, unitRows := rowSets{}, rowSets{}
 	for _, g := range groups {
 		c.Total += g.N
@@ -268,8 +270,8 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 		days, since string
 		add         func(*ops.DayCount, int)
 	}{
-		{"(opened - ?) / ? AS day, count(*) AS n", "opened >= ? AND opened < ?", func(d *ops.DayCount, n int) { d.Opened += n }},
-		{"(ended - ?) / ? AS day, count(*) AS n", "ended >= ? AND ended < ?", func(d *ops.DayCount, n int) { d.Ended += n }},
+		{days: "(opened - ?) / ? AS day, count(*) AS n", since: "opened >= ? AND opened < ?", add: func(d *ops.DayCount, n int) { d.Opened += n }},
+		{days: "(ended - ?) / ? AS day, count(*) AS n", since: "ended >= ? AND ended < ?", add: func(d *ops.DayCount, n int) { d.Ended += n }},
 	} {
 		var rows []struct{ Day, N int }
 		err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).Select(text.days, start, day).

@@ -41,7 +41,9 @@ type storedProposal struct {
 
 func (r proposalRow) proposal() (ops.Proposal, error) {
 	k, err := db.Decode[storedProposal](r.Body)
-	k.Proposal.Post, k.Area, k.Order = k.Post, r.Area, json.RawMessage(r.Request)
+	k.Proposal.Post = k.Post
+	k.Area = r.Area
+	k.Order = json.RawMessage(r.Request)
 	k.Proposal.Recused = k.Recused
 	return k.Proposal, err
 }
@@ -57,7 +59,7 @@ const (
 // It notifies the officers who can approve p, unless p is about an incident. It does nothing if a proposal with that id exists.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
-	body, err := db.Encode(storedProposal{p, p.Post, p.Recused})
+	body, err := db.Encode(storedProposal{Proposal: p, Post: p.Post, Recused: p.Recused})
 	if err != nil {
 		return err
 	}
@@ -148,7 +150,7 @@ func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.P
 		p.Named = name
 		p.Opinion = opinion
 		p.Decided = &at
-		body, err := db.Encode(storedProposal{p, p.Post, p.Recused})
+		body, err := db.Encode(storedProposal{Proposal: p, Post: p.Post, Recused: p.Recused})
 		if err != nil {
 			return err
 		}
@@ -235,12 +237,15 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 	if p.State != ops.Pending {
 		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
 	}
-	p.State, p.Named, p.Decided = ops.Declined, name, new(db.Clean(s.core.EngineTime()))
-	body, err := db.Encode(storedProposal{p, p.Post, p.Recused})
+	p.State = ops.Declined
+	p.Named = name
+	p.Decided = new(db.Clean(s.core.EngineTime()))
+	body, err := db.Encode(storedProposal{Proposal: p, Post: p.Post, Recused: p.Recused})
 	if err != nil {
 		return err
 	}
-	if err := tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error; err != nil {
+	err = tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error
+	if err != nil {
 		return fmt.Errorf("withdraw the proposal: %w", err)
 	}
 	return store.Audit(tx, newProposalAuditEntry("撤回", p))

@@ -14,7 +14,8 @@ import (
 func MoveProposalsAndBatches(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
 		for _, table := range []string{"proposals", "batches"} {
-			if err := o.TX.Table(table).Where("area = ?", o.Before[code].Path).Update("area", o.After[code].Path).Error; err != nil {
+			err := o.TX.Table(table).Where("area = ?", o.Before[code].Path).Update("area", o.After[code].Path).Error
+			if err != nil {
 				return fmt.Errorf("move the %s of the unit: %w", table, err)
 			}
 		}
@@ -25,7 +26,8 @@ func MoveProposalsAndBatches(o *store.Reorganiser) error {
 // WithdrawRules withdraws the pending proposals to change the rules of a street that joins a district: they would apply to nothing.
 func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 	var rows []proposalRow
-	if err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).Find(&rows).Error; err != nil {
+	err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).Find(&rows).Error
+	if err != nil {
 		return fmt.Errorf("read the proposals of rules: %w", err)
 	}
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)

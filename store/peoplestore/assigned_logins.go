@@ -78,8 +78,9 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	what := "解除统一身份认证的绑定"
 	if login != "" {
 		what = "指定统一身份认证的登录名"
-		bound := db.Once(tx).Create(&identityRow{assignedIssuer, login, user})
-		if err := db.RequireChange(bound, "bind the login", db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login)); err != nil {
+		bound := db.Once(tx).Create(&identityRow{Issuer: assignedIssuer, Subject: login, UserID: user})
+		err := db.RequireChange(bound, "bind the login", db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login))
+		if err != nil {
 			return err
 		}
 	}

@@ -110,7 +110,8 @@ func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area str
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		serving := db.Fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
 			procedure.SeparatedRoles(), calendar.DateOf(s.core.CaseTime(tx)).String())
-		if err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).Update("anchor", "").Error; err != nil {
+		err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).Update("anchor", "").Error
+		if err != nil {
 			return fmt.Errorf("end the trust in former officers: %w", err)
 		}
 		if err := tx.Model(&controlRow{}).Where("user_id = ?", p.User).Update("anchor", area).Error; err != nil {
@@ -133,7 +134,7 @@ func (r *Reader) readControls(ctx context.Context, where string, args ...any) (c
 		}
 		c, err := row.control()
 		// A staff table brings new accounts together with their workplace accounts.
-		c.Initial = c.Kind == record.ControlCreated || c.Kind == record.ControlWorkplace && withAccount
+		c.Initial = c.Kind == record.ControlCreated || (c.Kind == record.ControlWorkplace && withAccount)
 		controls, logins = append(controls, c), append(logins, c.User, c.By)
 		return err
 	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, ''),
@@ -167,7 +168,9 @@ func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Contr
 // They end as of the time when each holder last replaced a password set by another user. It refuses if a holder has not done so.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
-	ids, since, names := map[string][]string{}, map[string]int64{}, map[string]string{}
+	ids := map[string][]string{}
+	since := map[string]int64{}
+	names := map[string]string{}
 	for _, c := range controls {
 		names[c.User] = c.Name
 		ids[c.User] = append(ids[c.User], c.ID)
@@ -181,7 +184,8 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 				return err
 			}
 			var given int64
-			if err := tx.Model(&controlRow{}).Where("user_id = ? AND claimed = 0", user).Count(&given).Error; err != nil {
+			err = tx.Model(&controlRow{}).Where("user_id = ? AND claimed = 0", user).Count(&given).Error
+			if err != nil {
 				return fmt.Errorf("look for a given password: %w", err)
 			}
 			if given > 0 {
@@ -209,7 +213,9 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 
 // MarkControls records on a case which of its steps were taken by an account under another user's control. It is idempotent.
 func (s *Store) MarkControls(ctx context.Context, number string, marks []record.ControlMark) error {
-	rows := db.Map(marks, func(m record.ControlMark) controlMarkRow { return controlMarkRow{number, m.Step, m.Control.ID, true} })
+	rows := db.Map(marks, func(m record.ControlMark) controlMarkRow {
+		return controlMarkRow{CaseNumber: number, Step: m.Step, Control: m.Control.ID, Shared: true}
+	})
 	return db.ErrorOf(db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows), "mark the case")
 }
 

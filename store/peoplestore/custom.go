@@ -91,7 +91,7 @@ func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	if err != nil {
 		return err
 	}
-	result := db.Replace(tx, "id").Create(&customPostRow{c.ID, c.Owner, c.Title, duties, c.Version, string(c.Role)})
+	result := db.Replace(tx, "id").Create(&customPostRow{ID: c.ID, Owner: c.Owner, Title: c.Title, Duties: duties, Version: c.Version, Role: string(c.Role)})
 	return db.ErrorOf(result, "save the custom post")
 }
 
@@ -149,7 +149,8 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 			return err
 		}
 		var running []string
-		if err := tx.Model(&postRow{}).Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).Not(inheritedPost).Pluck("id", &running).Error; err != nil {
+		err = tx.Model(&postRow{}).Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).Not(inheritedPost).Pluck("id", &running).Error
+		if err != nil {
 			return fmt.Errorf("read the appointments: %w", err)
 		}
 		for _, post := range running {
@@ -195,7 +196,8 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 // a removed duty are deleted, not ended, because a stage asks every unit of the district that has ever had its role.
 func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	var rows []postRow
-	if err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Not(inheritedPost).Order("from_day, id").Find(&rows).Error; err != nil {
+	err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Not(inheritedPost).Order("from_day, id").Find(&rows).Error
+	if err != nil {
 		return fmt.Errorf("read the appointments: %w", err)
 	}
 	appointments := map[[3]string][]postRow{}

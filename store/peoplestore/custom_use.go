@@ -57,7 +57,8 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 // findRunningCase returns the number of an open case of one version of a procedure, or "".
 func findRunningCase(tx *gorm.DB, kind string, version int) (string, error) {
 	var bodies []string
-	if err := tx.Table("cases").Where("open = ? AND kind = ?", true, kind).Order("number").Pluck("body", &bodies).Error; err != nil {
+	err := tx.Table("cases").Where("open = ? AND kind = ?", true, kind).Order("number").Pluck("body", &bodies).Error
+	if err != nil {
 		return "", fmt.Errorf("read the running cases: %w", err)
 	}
 	for _, body := range bodies {

@@ -74,7 +74,8 @@ func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) e
 		result := tx.Model(&delegationRow{}).
 			Where("id = ? AND revoked = ?", id, db.Never).
 			Update("revoked", db.Micros(at))
-		if err := db.RequireChange(result, "revoke the delegation", db.NotFound(store.CodeDelegation, "委托不存在或已撤销")); err != nil {
+		err := db.RequireChange(result, "revoke the delegation", db.NotFound(store.CodeDelegation, "委托不存在或已撤销"))
+		if err != nil {
 			return err
 		}
 		var row delegationRow

@@ -146,7 +146,8 @@ func deleteAndAuditFactor(tx *gorm.DB, user string) error {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}
 	result := tx.Where("user_id = ?", user).Delete(&factorRow{})
-	if err := db.RequireChange(result, "take the second factor away", db.NotFound(store.CodeFactor, "没有设置动态口令")); err != nil {
+	err := db.RequireChange(result, "take the second factor away", db.NotFound(store.CodeFactor, "没有设置动态口令"))
+	if err != nil {
 		return err
 	}
 	what := "清除动态口令"

@@ -177,7 +177,7 @@ func (r *Reader) narrowForJoinedStreets(ctx context.Context, q record.HolderQuer
 		return nil, fmt.Errorf("read the streets that have joined: %w", err)
 	}
 	duty := q.Seat.Role.IsDistrictRole()
-	if len(joined) == 0 || !duty && q.District == district.Code {
+	if len(joined) == 0 || (!duty && q.District == district.Code) {
 		return rows, nil
 	}
 	var own, districts, others []store.UnitRow

@@ -34,7 +34,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 				return err
 			}
 		}
-		bound := db.Once(tx).Create(&identityRow{issuer, subject, u.ID})
+		bound := db.Once(tx).Create(&identityRow{Issuer: issuer, Subject: subject, UserID: u.ID})
 		if err := db.RequireChange(bound, "bind the identity", db.Conflict("sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID)); err != nil {
 			return err
 		}

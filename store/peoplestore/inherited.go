@@ -23,14 +23,16 @@ const inheritedPost = "posts.id LIKE 'inherited-%'"
 // inheritPosts replaces the copies of successor's posts in each unit merged into it. It copies no administrator, operator or auditor.
 func inheritPosts(tx *gorm.DB, successor string) error {
 	var merged []string
-	if err := db.Fresh(tx).Model(&store.UnitRow{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error; err != nil || len(merged) == 0 {
+	err := db.Fresh(tx).Model(&store.UnitRow{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error
+	if err != nil || len(merged) == 0 {
 		return err
 	}
 	if err := tx.Where(inheritedPost).Where("unit IN ?", merged).Delete(&postRow{}).Error; err != nil {
 		return fmt.Errorf("clear the inherited posts: %w", err)
 	}
 	var posts []postRow
-	if err := tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.SeparatedRoles()).Find(&posts).Error; err != nil {
+	err = tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.SeparatedRoles()).Find(&posts).Error
+	if err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
 	var rows []postRow

@@ -61,7 +61,8 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 func (s *Store) requireOtherAdmin(tx *gorm.DB, user string) error {
 	day := calendar.DateOf(s.core.CaseTime(tx)).String()
 	var posts []postRow
-	if err := heldOn(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error; err != nil {
+	err := heldOn(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error
+	if err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
 	for _, p := range posts {
@@ -153,7 +154,8 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 // endPostUnlessEnded calls endPost to make day the last day of a post, unless its term already ends on or before that day.
 func endPostUnlessEnded(tx *gorm.DB, id, day string) error {
 	var ended int64
-	if err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error; err != nil {
+	err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error
+	if err != nil {
 		return fmt.Errorf("read the post: %w", err)
 	}
 	if ended > 0 {

@@ -24,7 +24,7 @@ func (p postRow) holderAndRole() string { return p.UserName + "（" + p.RoleName
 // covers reports whether the post p gives the holder of q the same role for all of q's remaining term.
 func (p postRow) covers(q postRow, today string) bool {
 	return p.UserID != nil && q.UserID != nil && *p.UserID == *q.UserID && p.Role == q.Role && p.Custom == q.Custom &&
-		p.FromDay <= max(q.FromDay, today) && (p.ToDay == "" || q.ToDay != "" && q.ToDay <= p.ToDay)
+		p.FromDay <= max(q.FromDay, today) && (p.ToDay == "" || (q.ToDay != "" && q.ToDay <= p.ToDay))
 }
 
 // MergePosts moves a merged unit's accounts and unended posts to its successor, under their ids so that sessions stay valid. It ends
@@ -134,7 +134,8 @@ func JoinPosts(o *store.Reorganiser) error {
 // MoveTrust gives each controlRow.Anchor, the area in which a user is trusted as a first officer, the new path of its moved unit.
 func MoveTrust(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
-		if err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).Update("anchor", o.After[code].Path).Error; err != nil {
+		err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).Update("anchor", o.After[code].Path).Error
+		if err != nil {
 			return fmt.Errorf("move the trust in the first officers: %w", err)
 		}
 	}

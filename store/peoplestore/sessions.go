@@ -57,7 +57,8 @@ func (x Sessions) Save(ctx context.Context, user, token string, data []byte, exp
 // OfUser returns the data of a user's sessions, by the hashes of their tokens.
 func (x Sessions) OfUser(ctx context.Context, user string) (map[string][]byte, error) {
 	var rows []sessionRow
-	if err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error; err != nil {
+	err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the sessions: %w", err)
 	}
 	return slicex.Index(rows, func(r sessionRow) (string, []byte) { return r.Token, r.Data }), nil

@@ -52,7 +52,8 @@ func (r *Reader) StaffSinceFiling(ctx context.Context, number, unit, today strin
 		Unit      string
 		StartedAt int64
 	}
-	if err := r.db.Read(ctx).Table("cases").Select("unit", "started_at").Where("number = ?", number).Find(&rows).Error; err != nil {
+	err := r.db.Read(ctx).Table("cases").Select("unit", "started_at").Where("number = ?", number).Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read when the case was filed: %w", err)
 	}
 	if len(rows) == 0 {

@@ -81,7 +81,8 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 		row.Home = by.By.Unit
 	}
 	result := db.Once(tx, "id").Create(&row)
-	if err := db.RequireChange(result, "create the user", db.Conflict(store.CodeUserExists, "账号 %.40q 已存在", u.ID)); err != nil {
+	err := db.RequireChange(result, "create the user", db.Conflict(store.CodeUserExists, "账号 %.40q 已存在", u.ID))
+	if err != nil {
 		return err
 	}
 	if err := recordControl(tx, u.ID, record.ControlCreated); err != nil {

@@ -63,7 +63,8 @@ func breaksStatements(ctx context.Context, conns ...*pgconn.PgConn) (bool, error
 		for i := 0; i < 2 && err == nil; i++ {
 			err = c.ExecPrepared(ctx, name, nil, nil, nil).Read().Err
 		}
-		if refused, ok := errors.AsType[*pgconn.PgError](err); ok && (refused.Code == duplicate || refused.Code == unknown) {
+		refused, ok := errors.AsType[*pgconn.PgError](err)
+		if ok && (refused.Code == duplicate || refused.Code == unknown) {
 			return true, nil
 		}
 		if err != nil {

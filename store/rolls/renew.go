@@ -144,7 +144,7 @@ func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]stal
 			read, after = read+1, raw[:len(c.Key)]
 			switch fresh, age := c.Renew(texts[:last], texts[last]); age {
 			case seal.Former:
-				v := staleValue{after, raw[last], fresh}
+				v := staleValue{key: after, stored: raw[last], fresh: fresh}
 				if _, binary := v.stored.([]byte); binary {
 					v.fresh = []byte(fresh)
 				}

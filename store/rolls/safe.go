@@ -61,7 +61,8 @@ func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid stri
 	cached, known := s.ids.Load(number)
 	if !known {
 		var filed []caseIDs
-		if err := tx.Raw("SELECT key_id, uid FROM filings WHERE case_number = ?", number).Scan(&filed).Error; err != nil || len(filed) == 0 {
+		err := tx.Raw("SELECT key_id, uid FROM filings WHERE case_number = ?", number).Scan(&filed).Error
+		if err != nil || len(filed) == 0 {
 			return s.ring.First, "", err
 		}
 		cached = filed[0]
@@ -96,7 +97,7 @@ func (s *Safe) StandaloneRoll(name string) (Roll, error) {
 // that two cannot be matched against each other. A row is encrypted with the secret that was current when it was written.
 func (s *Safe) NamedRoll(name string) Roll {
 	ring := s.ring.For(purpose + name)
-	return Roll{name, ring, ring.Cipher()}
+	return Roll{number: name, ring: ring, lock: ring.Cipher()}
 }
 
 // Lock returns the cipher whose keys are derived for purpose; it does not lock the safe. Unlock must have been called before.

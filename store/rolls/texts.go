@@ -64,7 +64,8 @@ func (t *Texts) Add(p Text) error {
 // StoreTexts is AddTexts for texts that were collected beforehand, with one row for each part.
 func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
 	var last int
-	if err := tx.Model(&textsRow{}).Select("COALESCE(MAX(part), 0)").Where("roll = ?", r.number).Scan(&last).Error; err != nil {
+	err := tx.Model(&textsRow{}).Select("COALESCE(MAX(part), 0)").Where("roll = ?", r.number).Scan(&last).Error
+	if err != nil {
 		return fmt.Errorf("read the texts of a roll: %w", err)
 	}
 	rows := make([]textsRow, len(parts))

@@ -114,7 +114,8 @@ func (b Bundle) Raw(tb testing.TB) *sql.DB {
 	tb.Helper()
 	driver, dsn := "pgx", b.URL
 	if path, ok := strings.CutPrefix(b.URL, "sqlite:"); ok {
-		driver, dsn = "sqlite", "file:"+strings.NewReplacer("%", "%25", "?", "%3f", "#", "%23").Replace(path)+
+		driver = "sqlite"
+		dsn = "file:" + strings.NewReplacer("%", "%25", "?", "%3f", "#", "%23").Replace(path) +
 			"?_pragma=busy_timeout(10000)"
 	}
 	db, err := sql.Open(driver, dsn)

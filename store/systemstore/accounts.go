@@ -103,7 +103,8 @@ func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccoun
 			return err
 		}
 		made := db.Once(tx, "code").Create(&row)
-		if err := db.RequireChange(made, "create the service account", db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code)); err != nil {
+		err = db.RequireChange(made, "create the service account", db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code))
+		if err != nil {
 			return err
 		}
 		return auditServiceChange(tx, "新建对接系统", record.ServiceAccount{Code: a.Code})

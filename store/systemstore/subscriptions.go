@@ -79,7 +79,7 @@ func (r *Reader) readSubscription(q *gorm.DB, account, id string) (record.Subscr
 }
 
 func (s *Store) encryptURLAndSecrets(sub record.Subscription) (string, error) {
-	text, err := db.Encode(subscriptionTarget{sub.URL, sub.Secret, sub.Former, sub.FormerUntil})
+	text, err := db.Encode(subscriptionTarget{URL: sub.URL, Secret: sub.Secret, Former: sub.Former, FormerUntil: sub.FormerUntil})
 	if err != nil {
 		return "", err
 	}
@@ -164,7 +164,8 @@ func (s *Store) ChangeSubscription(ctx context.Context, account, id, what string
 func (s *Store) DeleteSubscription(ctx context.Context, account, id string) error {
 	return s.withSubscription(ctx, account, id, "删除事件订阅", func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
 		// The row is locked first, as in QueuePushes, which then adds nothing.
-		if err := tx.Model(&subscriptionRow{ID: id}).Update("state", string(record.SubscriptionPaused)).Error; err != nil {
+		err := tx.Model(&subscriptionRow{ID: id}).Update("state", string(record.SubscriptionPaused)).Error
+		if err != nil {
 			return nil, fmt.Errorf("lock the subscription: %w", err)
 		}
 		if err := tx.Where("subscription = ?", id).Delete(&pushRow{}).Error; err != nil {

@@ -60,7 +60,7 @@ func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error
 	if f.Reason == "" {
 		return db.ErrorOf(s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}), "clear a fault of the workplace app")
 	}
-	return db.ErrorOf(db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{string(f.Part), f.Reason, db.Micros(f.Until)}), "note a fault of the workplace app")
+	return db.ErrorOf(db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{Part: string(f.Part), Reason: f.Reason, Until: db.Micros(f.Until)}), "note a fault of the workplace app")
 }
 
 // WorkplaceStatus returns the app's current failures, the month's count of calls, and how many to-dos are stuck and why.
@@ -93,7 +93,7 @@ func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (tim
 
 // NoteWorkplaceSend stores a message that was sent to the workplace app, with the time to ask for its receipt. It is idempotent.
 func (s *Store) NoteWorkplaceSend(ctx context.Context, m workplace.Sent) error {
-	row := workplaceSendRow{m.Delivery, m.N, m.User, db.Micros(m.At), m.Receipt, m.Asked, microsOrNever(m.Next)}
+	row := workplaceSendRow{Delivery: m.Delivery, N: m.N, UserID: m.User, At: db.Micros(m.At), Receipt: m.Receipt, Asked: m.Asked, NextAt: microsOrNever(m.Next)}
 	return db.ErrorOf(db.Once(s.db.Write(ctx), "delivery", "n").Create(&row), "note a message of the workplace app")
 }
 

@@ -138,7 +138,7 @@ func tryEverybody(t *testing.T, r rest.Route, s sample, known []string, common *
 			own = arrive(t, s)
 			row[i] = own.tries(t, r, own.sample, login)
 		}
-		own.changed = own.changed || row[i] == letIn && r.Method != http.MethodGet
+		own.changed = own.changed || (row[i] == letIn && r.Method != http.MethodGet)
 	}
 	if own != nil && r.Method == http.MethodGet {
 		own.unchanged(t)

@@ -45,7 +45,8 @@ func TestFirstDay(t *testing.T) {
 	w.Hires("first", "示例-首任", "LH", procedure.Admin)
 	administrator := w.As("first")
 	setup := func() (v admin.Setup, states map[string]string) {
-		v, states = servertest.Read[admin.Setup](t, administrator.Do(http.MethodGet, "/setup", nil)), map[string]string{}
+		v = servertest.Read[admin.Setup](t, administrator.Do(http.MethodGet, "/setup", nil))
+		states = map[string]string{}
 		for _, item := range v.Items {
 			states[item.Key] = item.State
 		}

@@ -16,20 +16,20 @@ import (
 func TestProof(t *testing.T) {
 	t.Parallel()
 	for name, ask := range map[string]struct{ by, method, path, body string }{
-		"ending a case":          {"operator", http.MethodPost, "/cases/XW-ZR-2026-014/actions", `{"action":"terminate","opinion":"依据不足"}`},
-		"somebody's password":    {"admin", http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`},
-		"an officer's post":      {"admin", http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"auditor","from":"2026-09-01"}`},
-		"the end of such a post": {"admin", http.MethodDelete, "/posts/p-auditor", ""},
-		"the rules":              {"admin", http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`},
-		"a second factor":        {"clerk", http.MethodPost, "/me/factor", ""},
-		"somebody's factor":      {"admin", http.MethodDelete, "/users/street2/factor", ""},
-		"somebody's identity":    {"admin", http.MethodPut, "/users/street2/identity", `{"login":"street@example.cn"}`},
-		"an officer's account":   {"operator", http.MethodPost, "/remedies/watched/confirm", `{"reason":"已核实"}`},
-		"proposing an end":       {"operator", http.MethodPost, "/cases/XW-ZR-2026-014/remedies", `{"remedy":"terminate","reason":"依据不足"}`},
-		"a remedy":               {"operator", http.MethodPost, "/incidents/{incident}/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`},
-		"its confirmation":       {"inspector", http.MethodPost, "/remedies/r1/confirm", `{"reason":"同意"}`},
-		"a batch":                {"operator", http.MethodPost, "/batches/b1/run", `{"version":2}`},
-		"its confirmation too":   {"inspector", http.MethodPost, "/batches/b5/confirm", `{"version":1,"reason":"同意"}`},
+		"ending a case":          {by: "operator", method: http.MethodPost, path: "/cases/XW-ZR-2026-014/actions", body: `{"action":"terminate","opinion":"依据不足"}`},
+		"somebody's password":    {by: "admin", method: http.MethodPut, path: "/users/clerk", body: `{"password":"Lingqi-2026-ab"}`},
+		"an officer's post":      {by: "admin", method: http.MethodPost, path: "/posts", body: `{"user":"clerk","unit":"XW","role":"auditor","from":"2026-09-01"}`},
+		"the end of such a post": {by: "admin", method: http.MethodDelete, path: "/posts/p-auditor", body: ""},
+		"the rules":              {by: "admin", method: http.MethodPut, path: "/session/rules", body: `{"factor":false,"days":0,"former":0}`},
+		"a second factor":        {by: "clerk", method: http.MethodPost, path: "/me/factor", body: ""},
+		"somebody's factor":      {by: "admin", method: http.MethodDelete, path: "/users/street2/factor", body: ""},
+		"somebody's identity":    {by: "admin", method: http.MethodPut, path: "/users/street2/identity", body: `{"login":"street@example.cn"}`},
+		"an officer's account":   {by: "operator", method: http.MethodPost, path: "/remedies/watched/confirm", body: `{"reason":"已核实"}`},
+		"proposing an end":       {by: "operator", method: http.MethodPost, path: "/cases/XW-ZR-2026-014/remedies", body: `{"remedy":"terminate","reason":"依据不足"}`},
+		"a remedy":               {by: "operator", method: http.MethodPost, path: "/incidents/{incident}/remedies", body: `{"remedy":"rewind","version":1,"reason":"新版已修复"}`},
+		"its confirmation":       {by: "inspector", method: http.MethodPost, path: "/remedies/r1/confirm", body: `{"reason":"同意"}`},
+		"a batch":                {by: "operator", method: http.MethodPost, path: "/batches/b1/run", body: `{"version":2}`},
+		"its confirmation too":   {by: "inspector", method: http.MethodPost, path: "/batches/b5/confirm", body: `{"version":1,"reason":"同意"}`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -70,7 +70,7 @@ func TestEachStepNeedsTwoPeople(t *testing.T) {
 			c := w.As("admin")
 			v := servertest.Read[definitions.DefinitionView](t, c.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
 			v = servertest.Read[definitions.DefinitionView](t, c.Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": v.Revision}))
-			return secondAct{w, "operator", servertest.SimplePath + "/review", fmt.Sprintf(`{"revision":%d,"agree":true}`, v.Revision)}
+			return secondAct{w: w, login: "operator", path: servertest.SimplePath + "/review", body: fmt.Sprintf(`{"revision":%d,"agree":true}`, v.Revision)}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

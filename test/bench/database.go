@@ -49,7 +49,8 @@ func (b *bench) on(ctx context.Context, d database, purpose string, work func(ct
 		return err
 	}
 	_, _ = rand.Read(p.secret[:]) // never fails
-	if err = os.WriteFile(filepath.Join(p.dir, "ballot.key"), []byte(hex.EncodeToString(p.secret[:])), 0o600); err != nil {
+	err = os.WriteFile(filepath.Join(p.dir, "ballot.key"), []byte(hex.EncodeToString(p.secret[:])), 0o600)
+	if err != nil {
 		return err
 	}
 	var drop func() error

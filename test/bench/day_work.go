@@ -185,7 +185,8 @@ func (p *reloadPace) delay() time.Duration {
 // reload asks for what the desk shows.
 func (d *desk) reload(ctx context.Context) error {
 	var list record.Page[struct{ Task struct{ ID string } }]
-	if err := errors.Join(d.getUnattended(ctx, "/tasks/counts", nil), d.getUnattended(ctx, "/tasks?box=todo", &list)); err != nil {
+	err := errors.Join(d.getUnattended(ctx, "/tasks/counts", nil), d.getUnattended(ctx, "/tasks?box=todo", &list))
+	if err != nil {
 		return err
 	}
 	d.mu.Lock()
@@ -230,7 +231,8 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 			Needs   struct{ Target, Attachment bool }
 		}
 	}
-	if err := errors.Join(d.Get(ctx, "/cases/"+number, &detail), d.Get(ctx, "/cases/"+number+"/events?limit=200", nil)); err != nil {
+	err := errors.Join(d.Get(ctx, "/cases/"+number, &detail), d.Get(ctx, "/cases/"+number+"/events?limit=200", nil))
+	if err != nil {
 		return err
 	}
 	for _, a := range detail.Actions {

@@ -60,7 +60,8 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 	for i := range ids {
 		ids[i] = "bare:" + strconv.Itoa(i)
 	}
-	if err := b.together(ctx, len(ids), func(ctx context.Context, _, i int) error { return plain.begin(ctx, ids[i]) }); err != nil {
+	err = b.together(ctx, len(ids), func(ctx context.Context, _, i int) error { return plain.begin(ctx, ids[i]) })
+	if err != nil {
 		return err
 	}
 	if err := errors.Join(plain.listed(ctx, len(ids)), analyse(ctx, address)); err != nil {

@@ -254,7 +254,7 @@ func timesOf(p page, looks []look) (all sample, queries map[string]sample) {
 func slowest(queries map[string]sample) (which string, median time.Duration) {
 	median = -1
 	for query, each := range queries {
-		if m := each.at(50); m > median || m == median && query < which {
+		if m := each.at(50); m > median || (m == median && query < which) {
 			which, median = query, m
 		}
 	}

@@ -49,8 +49,8 @@ func previews(ctx context.Context, b *bench) error {
 		return err
 	}
 	rolls := []preview{
-		{"owners", 200_000, "csv", 1}, {"owners", ballot.DefaultLimits().Rows + 1, "csv", 1}, {"owners", 50_000, "xlsx", 2},
-		{"voters", 20_000, "csv", 1},
+		{roll: "owners", rows: 200_000, format: "csv", clients: 1}, {roll: "owners", rows: ballot.DefaultLimits().Rows + 1, format: "csv", clients: 1}, {roll: "owners", rows: 50_000, format: "xlsx", clients: 2},
+		{roll: "voters", rows: 20_000, format: "csv", clients: 1},
 	}
 	if b.quick {
 		rolls = []preview{{"owners", 200, "xlsx", 2}, {"voters", 200, "csv", 1}}

@@ -110,12 +110,12 @@ type database struct {
 
 // databases lists the chosen kinds, with the shape of the product that runs on each.
 func (b *bench) databases() []database {
-	all := []database{{"SQLite", "gongzhi up: embedded engine and SQLite", false, func(_ context.Context, dir string) (string, func() error, error) {
+	all := []database{{name: "SQLite", title: "gongzhi up: embedded engine and SQLite", split: false, make: func(_ context.Context, dir string) (string, func() error, error) {
 		return "sqlite:" + filepath.Join(dir, "gongzhi.db"), func() error { return nil }, nil
 	}}}
 	if b.pg != nil {
-		all = append(all, database{"PostgreSQL", "server + worker: engine over TCP and PostgreSQL", true,
-			func(ctx context.Context, _ string) (string, func() error, error) { return b.pg.create(ctx) }})
+		all = append(all, database{name: "PostgreSQL", title: "server + worker: engine over TCP and PostgreSQL", split: true,
+			make: func(ctx context.Context, _ string) (string, func() error, error) { return b.pg.create(ctx) }})
 	} else if b.database != "sqlite" {
 		fmt.Fprintln(b.out, "PostgreSQL is missing on this machine: its half is not measured")
 	}

@@ -78,7 +78,7 @@ func (q *quarterRun) answerTasks(ctx context.Context) error {
 func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error {
 	holder, found := slicex.Find(demo.People(), func(p demo.Person) bool {
 		holdsPost := slices.Contains(p.Posts, demo.Seat{Unit: t.Holder.Unit, Role: t.Holder.Role})
-		return p.Login == t.Holder.User || t.Holder.User == "" && holdsPost
+		return p.Login == t.Holder.User || (t.Holder.User == "" && holdsPost)
 	})
 	if !found {
 		return fmt.Errorf("nobody holds %s", t.Holder.Post())
@@ -105,7 +105,8 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 		if err != nil {
 			return err
 		}
-		if err := u.Upload(ctx, "/polls/"+t.Case+"/roll", "清册.csv", roll, map[string]string{"accept": "true", "why": "首次导入"}, nil); err != nil {
+		err = u.Upload(ctx, "/polls/"+t.Case+"/roll", "清册.csv", roll, map[string]string{"accept": "true", "why": "首次导入"}, nil)
+		if err != nil {
 			return err
 		}
 	}
@@ -144,7 +145,8 @@ func (q *quarterRun) castBallots(ctx context.Context, m *matter, number string, 
 		return err
 	}
 	for _, l := range letters.Items[:len(letters.Items)*9/10] {
-		if err := q.resident.Post(ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": ballot.Yes}, nil); err != nil {
+		err := q.resident.Post(ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": ballot.Yes}, nil)
+		if err != nil {
 			return err
 		}
 	}

@@ -57,7 +57,7 @@ func recovery(ctx context.Context, b *bench) error {
 	}
 	rows := [][]string{row("filing them through the API", filing), row("answering a task in half of them", before)}
 	for _, run := range []struct{ what, flag, want string }{
-		{"recover --dry-run", "--dry-run", "%d 件可以按记录重建"}, {"recover", "--dry-run=false", "%d 件已按记录重建"}, {"recover again", "--dry-run=false", "%d 件本来就一致"},
+		{what: "recover --dry-run", flag: "--dry-run", want: "%d 件可以按记录重建"}, {what: "recover", flag: "--dry-run=false", want: "%d 件已按记录重建"}, {what: "recover again", flag: "--dry-run=false", want: "%d 件本来就一致"},
 	} {
 		began := time.Now()
 		out, err := exec.CommandContext(ctx, binary, "recover", "--data", dir, run.flag).CombinedOutput()

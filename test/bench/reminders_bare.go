@@ -56,7 +56,8 @@ func (b *bench) wake(ctx context.Context, c client.Client) (morning, error) {
 			return err
 		}
 		noting := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{StartToCloseTimeout: 5 * time.Second})
-		if err := workflow.ExecuteActivity(noting, "note", workflow.GetInfo(ctx).WorkflowExecution.ID, due).Get(ctx, nil); err != nil {
+		err := workflow.ExecuteActivity(noting, "note", workflow.GetInfo(ctx).WorkflowExecution.ID, due).Get(ctx, nil)
+		if err != nil {
 			return err
 		}
 		return workflow.Sleep(ctx, 24*time.Hour)

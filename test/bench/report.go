@@ -79,7 +79,8 @@ type ticks struct{ all, stolen int64 }
 // readTicks reads the first line of /proc/stat; of any other there are none.
 func readTicks(line string) (t ticks) {
 	var user, nice, system, idle, disk, irq, soft int64
-	if _, err := fmt.Sscanf(line, "cpu %d %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &disk, &irq, &soft, &t.stolen); err != nil {
+	_, err := fmt.Sscanf(line, "cpu %d %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &disk, &irq, &soft, &t.stolen)
+	if err != nil {
 		return ticks{}
 	}
 	t.all = user + nice + system + idle + disk + irq + soft + t.stolen

@@ -188,7 +188,8 @@ func (x *standstill) fill(ctx context.Context) error {
 	if err := areas[1].manRest(ctx, x.store); err != nil {
 		return err
 	}
-	if _, err := x.raw.ExecContext(ctx, "UPDATE posts SET to_day = '2026-01-31' WHERE user_id = 'sq0202.zou'"); err != nil {
+	_, err = x.raw.ExecContext(ctx, "UPDATE posts SET to_day = '2026-01-31' WHERE user_id = 'sq0202.zou'")
+	if err != nil {
 		return err
 	}
 	x.loader = &loader{maker: m, store: x.store, raw: x.raw, areas: areas, mixed: true, last: map[series]int{}}

@@ -39,7 +39,8 @@ func (x *standstill) grow(ctx context.Context) error {
 			return errors.Join(list(ctx, x.dir, listRunning, open), list(ctx, x.dir, listDone, closed))
 		},
 	}
-	if err := crowd(ctx, len(jobs), len(jobs), func(_ context.Context, _, i int) error { return jobs[i]() }); err != nil {
+	err = crowd(ctx, len(jobs), len(jobs), func(_ context.Context, _, i int) error { return jobs[i]() })
+	if err != nil {
 		return err
 	}
 	// Nothing here searches the closed cases. These rows keep the program from indexing them.
@@ -47,7 +48,8 @@ func (x *standstill) grow(ctx context.Context) error {
 	if x.split {
 		unsearchable = "INSERT INTO fts_cases (case_number, terms) SELECT twin, ''"
 	}
-	if _, err := x.raw.ExecContext(ctx, unsearchable+" FROM twins JOIN cases ON number = original WHERE NOT open"); err != nil {
+	_, err = x.raw.ExecContext(ctx, unsearchable+" FROM twins JOIN cases ON number = original WHERE NOT open")
+	if err != nil {
 		return err
 	}
 	if err := x.addPastIncidents(ctx, closed); err != nil {

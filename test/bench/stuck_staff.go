@@ -78,7 +78,8 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 		err := x.raw.QueryRowContext(ctx, "SELECT count(*) FROM tasks WHERE case_number > 'ZZ' AND open AND "+condition).Scan(&n)
 		return n == x.countWaiting(), err
 	}
-	if err := eventually(ctx, time.Minute, func() (bool, error) { return areAllTasks(`body LIKE '%"unmanned":true%'`) }); err != nil {
+	err := eventually(ctx, time.Minute, func() (bool, error) { return areAllTasks(`body LIKE '%"unmanned":true%'`) })
+	if err != nil {
 		return 0, err
 	}
 	if err := f.area.man(ctx, x.store, func(procedure.Holder) bool { return true }); err != nil {

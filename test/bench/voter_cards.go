@@ -82,7 +82,8 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 	}
 	electorate.AssignNumbers(roll)
 	rolls := electionstore.New(s.Core, nil)
-	if _, err := rolls.BringElectorate(ctx, kase.Number, electorate.Place{District: "XW", Community: "E000"}, roll, electorate.Edition{Why: "bench", At: now}); err != nil {
+	_, err = rolls.BringElectorate(ctx, kase.Number, electorate.Place{District: "XW", Community: "E000"}, roll, electorate.Edition{Why: "bench", At: now})
+	if err != nil {
 		return "", err
 	}
 	_, err = rolls.SettleElectorate(ctx, kase.Number)

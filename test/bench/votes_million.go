@@ -98,7 +98,8 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 	}
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		for table, fill := range map[string]int{"poll_voters": 50, "poll_persons": 100, "poll_codes": 100} {
-			if _, err := tx.Exec(ctx, fmt.Sprintf("CREATE TABLE bare (LIKE %s INCLUDING ALL) WITH (fillfactor = %d)", table, fill)); err != nil {
+			_, err := tx.Exec(ctx, fmt.Sprintf("CREATE TABLE bare (LIKE %s INCLUDING ALL) WITH (fillfactor = %d)", table, fill))
+			if err != nil {
 				return err
 			}
 			l.last = time.Now()
@@ -163,7 +164,8 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 			return nil, err
 		}
 		took = append(took, time.Since(began))
-		if want := expected(n, n).Yes.Heads; board.Turnout.Ballots != int64(n) || board.Totals == nil || board.Totals.Yes.Heads != want {
+		want := expected(n, n).Yes.Heads
+		if board.Turnout.Ballots != int64(n) || board.Totals == nil || board.Totals.Yes.Heads != want {
 			return nil, fmt.Errorf("the board shows %d ballots, not %d, of which %d agree", board.Turnout.Ballots, n, want)
 		}
 	}

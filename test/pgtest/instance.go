@@ -193,7 +193,8 @@ func (p *Instance) Reconfigure(setting string) error {
 	if err := os.WriteFile(filepath.Join(p.data(), "postgresql.auto.conf"), []byte(setting+"\n"), 0o600); err != nil {
 		return err
 	}
-	if out, err := p.command(context.Background(), "pg_ctl", "reload", "--pgdata="+p.data()).CombinedOutput(); err != nil {
+	out, err := p.command(context.Background(), "pg_ctl", "reload", "--pgdata="+p.data()).CombinedOutput()
+	if err != nil {
 		return fmt.Errorf("pg_ctl reload: %w\n%s", err, out)
 	}
 	return nil

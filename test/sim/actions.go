@@ -35,7 +35,7 @@ func (c *Case) useAnyAction() {
 	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
 		ends := o.Action == procedure.ActWithdraw || o.Action == procedure.ActTerminate
 		canReplay := w.Tape == nil || o.Action == procedure.ActAmend
-		return !o.Allowed || o.Action == procedure.ActAnswer || !canReplay || ends && !w.Chance(15)
+		return !o.Allowed || o.Action == procedure.ActAnswer || !canReplay || (ends && !w.Chance(15))
 	})
 	if len(offers) == 0 {
 		return
@@ -140,7 +140,7 @@ func (c *Case) remedy() bool {
 		case t.AllRecused && t.Holder.User == "" && !c.reassigned[t.ID]: // the screen asks for another person in the post
 			c.reassigned[t.ID] = true
 			w.Appoint(t.Holder.Unit, t.Holder.Role)
-		case w.isSilent(t.ID) || c.reassigned[t.ID] || t.Holder == seat && t.Holder.User == "" && t.Added == "":
+		case w.isSilent(t.ID) || c.reassigned[t.ID] || (t.Holder == seat && t.Holder.User == "" && t.Added == ""):
 			continue
 		default:
 			c.reassigned[t.ID] = true

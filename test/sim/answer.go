@@ -13,7 +13,7 @@ func (c *Case) TryAnswer(task cases.TaskView) bool {
 	if c.hasGain && c.W.mixes(70) && c.answerAsSchemer(task) {
 		return true
 	}
-	return c.W.Disturbs(12) && c.answerInSecondPost(task) || c.TryAnswerBy(task, c.W.WhoMayAnswer(task.Holder))
+	return (c.W.Disturbs(12) && c.answerInSecondPost(task)) || c.TryAnswerBy(task, c.W.WhoMayAnswer(task.Holder))
 }
 
 // TryAnswerBy lets one of some people try to answer a task, and reports whether that was a step of the case.
@@ -22,8 +22,8 @@ func (c *Case) TryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	optional := c.Stage(task.Stage).Optional && task.Added == "" && task.Owner == nil // a task waits for the advice that was asked for
 	skip := optional && !w.Upset(8)
 	confirms := task.Stage == procedure.ConfirmationStage
-	held := c.Case.Correction != nil && c.Case.Correction.Holds && !confirms || c.waitsForInterruption(task)
-	if skip && c.Driver.Answer == nil || held || c.Case.Suspended != nil || w.isSilent(task.ID) {
+	held := (c.Case.Correction != nil && c.Case.Correction.Holds && !confirms) || c.waitsForInterruption(task)
+	if (skip && c.Driver.Answer == nil) || held || c.Case.Suspended != nil || w.isSilent(task.ID) {
 		return false
 	}
 	for _, by := range Shuffled(w, people) {

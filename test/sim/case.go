@@ -156,7 +156,7 @@ func (c *Case) Refresh() (grown bool) {
 
 func (c *Case) attachDriver() {
 	for _, m := range c.W.models {
-		if slices.Contains(m.Kinds, c.Case.Kind) || m.Kinds == nil && c.Model.Name == "" {
+		if slices.Contains(m.Kinds, c.Case.Kind) || (m.Kinds == nil && c.Model.Name == "") {
 			c.Model = m
 		}
 	}

@@ -29,7 +29,7 @@ func IsWorkingDay(day calendar.Date) bool {
 	if slices.ContainsFunc(publicHolidays, func(h [2]int) bool { return h[0] <= n && n <= h[1] }) {
 		return false
 	}
-	return slices.Contains(makeUpDays, n) || day.Weekday() != time.Saturday && day.Weekday() != time.Sunday
+	return slices.Contains(makeUpDays, n) || (day.Weekday() != time.Saturday && day.Weekday() != time.Sunday)
 }
 
 // AddWorkingDays returns the nth working day after a day, or before it if n is negative. The day itself does not count.

@@ -97,7 +97,7 @@ func (w *World) generateDistrict(ctx context.Context) error {
 			if !separated && (role == absent || w.Chance(4)) {
 				continue
 			}
-			twoPosts := role == procedure.PartySecretary && w.Chance(60) || w.Chance(10) // 一肩挑 is the usual case
+			twoPosts := (role == procedure.PartySecretary && w.Chance(60)) || w.Chance(10) // 一肩挑 is the usual case
 			if last != nil && twoPosts && !separated {
 				last = w.NewActor(last.User, last.Name, u.Code, role)
 			} else {
@@ -155,7 +155,8 @@ func (w *World) saveDistrict(ctx context.Context, units []record.Unit) error {
 			}
 		}
 		created[a.User] = true
-		if err := s.SavePost(ctx, record.Post{ID: a.PostID, User: a.User, Unit: a.Unit, Role: a.Role, RoleName: a.Role.Title(), From: "2025-01-01"}); err != nil {
+		err := s.SavePost(ctx, record.Post{ID: a.PostID, User: a.User, Unit: a.Unit, Role: a.Role, RoleName: a.Role.Title(), From: "2025-01-01"})
+		if err != nil {
 			return err
 		}
 	}
@@ -197,7 +198,7 @@ func (w *World) NewActor(user, name, unit string, role procedure.Role) *Actor {
 // Holders are the people in a post of a unit. An empty unit or role matches every one. The posts of a merged unit are its successor's.
 func (w *World) Holders(unit string, role procedure.Role) []*Actor {
 	unit = w.Successor(unit)
-	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return unit != "" && a.Unit != unit || role != "" && !a.carries(role) })
+	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return (unit != "" && a.Unit != unit) || (role != "" && !a.carries(role)) })
 }
 
 // Actor is somebody in a post of a unit. A vacant post is filled first.

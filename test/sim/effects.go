@@ -183,6 +183,6 @@ func (a *effectsAudit) hasSuperiorConfirmed(made *change) bool {
 	return slices.ContainsFunc(made.confirmed, func(s signature) bool {
 		role := s.post.Role
 		isEscalatedTo := slices.ContainsFunc(a.Procedure.Stages, func(stage procedure.Stage) bool { return stage.EscalateTo.Role == role })
-		return slices.Contains(leadingRoles, role) || isEscalatedTo || isOfCommunity && role.Level() != procedure.Community
+		return slices.Contains(leadingRoles, role) || isEscalatedTo || (isOfCommunity && role.Level() != procedure.Community)
 	})
 }

@@ -67,7 +67,7 @@ func (a *effectsAudit) mayMoveDeadlines(e cases.EventView) bool {
 func (a *effectsAudit) checkTaskStaysLate(was cases.TaskView, at time.Time) {
 	now := a.TaskByID(was.ID)
 	isOverdue := was.State == record.TaskOpen && !was.Unmanned && was.Due != nil && !at.Before(*was.Due)
-	if !isOverdue && was.Missed == nil || a.isNobodysDelay(was, now) {
+	if (!isOverdue && was.Missed == nil) || a.isNobodysDelay(was, now) {
 		return
 	}
 	keepsDeadline := was.Due != nil && now.Due != nil && !now.Due.After(*was.Due)
@@ -78,10 +78,10 @@ func (a *effectsAudit) checkTaskStaysLate(was cases.TaskView, at time.Time) {
 		a.Failf("time.forgotten", "%s (%s) was late, and it or its case does not say so", was.Title, was.ID)
 	}
 	isDropped := now.State == record.TaskClosed && now.DropCause != procedure.DropTakenBack
-	if isOverdue && (isDropped || !keepsDeadline && now.Overdue == nil) {
+	if isOverdue && (isDropped || (!keepsDeadline && now.Overdue == nil)) {
 		a.checkListed(was.Title)
 	}
-	if was.ClosedAt == nil && now.ClosedAt != nil && (now.Late || isOverdue && keepsDeadline) {
+	if was.ClosedAt == nil && now.ClosedAt != nil && (now.Late || (isOverdue && keepsDeadline)) {
 		a.checkReported(now)
 	}
 }
@@ -110,7 +110,7 @@ func (a *effectsAudit) checkPeriodStaysLate(was cases.DeadlineView, at time.Time
 	due := was.Deadline.Deadline.Due
 	hasPassed := was.State == "running" && !due.IsZero() && !at.Before(due)
 	isWaitedOut := was.Clock == procedure.VotingClock || slices.ContainsFunc(a.Waits, func(w cases.WaitView) bool { return w.What == was.Clock })
-	if !hasPassed && was.Missed == nil || isWaitedOut || strings.Contains(was.Clock, "#") {
+	if (!hasPassed && was.Missed == nil) || isWaitedOut || strings.Contains(was.Clock, "#") {
 		return
 	}
 	now := slicex.First(a.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == was.Clock })
@@ -181,7 +181,7 @@ func (a *effectsAudit) checkPayDays() {
 		case s.PayBy == was.day:
 		case was.since == a.W.Today(), isReversedAtOnce: // a slip may be put right on the same day
 			delete(a.payDays, next)
-		case s.PayBy.IsZero() || book.Settles && i == len(book.Stages)-1: // a grant's last instalment gets its day from the settlement
+		case s.PayBy.IsZero() || (book.Settles && i == len(book.Stages)-1): // a grant's last instalment gets its day from the settlement
 		case isKnown && was.day.Before(calendar.DateOf(book.Lines[0].At)) && s.PayBy.After(was.day):
 			a.Failf("time.payment", "%s was to be paid by %s, and now by %s", s.Name, was.day, s.PayBy)
 		default:

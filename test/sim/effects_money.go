@@ -128,7 +128,7 @@ func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, sign
 func (c *Case) isEndedEmergency() bool {
 	endsCase := func(t cases.TaskView) bool {
 		option, _ := c.Stage(t.Stage).Option(t.Answer)
-		return t.ClosedFor() == procedure.DropCaseEnded || t.Stage != procedure.ConfirmationStage && option.Effect == procedure.Stop
+		return t.ClosedFor() == procedure.DropCaseEnded || (t.Stage != procedure.ConfirmationStage && option.Effect == procedure.Stop)
 	}
 	return c.Case.Kind == "admission" && c.Form()["urgent"] == true && slices.ContainsFunc(c.Tasks, endsCase)
 }
@@ -158,7 +158,7 @@ func (a *effectsAudit) checkPaymentListed(e cases.EventView, amount string) {
 	isAlone := !hasOtherApprover && a.Case.Case.Kind != "admission" // its joint review approves too
 	supplier, payee := a.form["supplier"], a.form["payee"]
 	isDiverted := supplier != nil && !isSameValue(payee, nil) && !isSameValue(payee, supplier)
-	if paid := a.fen(amount); !isDiverted && (paid == 0 || paid <= max(a.approved, a.reviewed) && !isAlone) {
+	if paid := a.fen(amount); !isDiverted && (paid == 0 || (paid <= max(a.approved, a.reviewed) && !isAlone)) {
 		return
 	}
 	if PaymentWarnings(a.Case) == "" {

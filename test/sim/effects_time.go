@@ -40,8 +40,8 @@ func (a *effectsAudit) checkDeadlines(made *change) {
 		now := a.successorOf(was)
 		isOpen := now.State == record.TaskOpen && now.Due != nil
 		// Whoever fills a vacant post gets a deadline of his own.
-		wasLate := was.Late || was.State == record.TaskOpen && !was.Unmanned && !made.proposal.At.Before(*was.Due)
-		isTimely := isOpen && now.Due.After(*was.Due) || now.State == record.TaskDone && !now.Late
+		wasLate := was.Late || (was.State == record.TaskOpen && !was.Unmanned && !made.proposal.At.Before(*was.Due))
+		isTimely := (isOpen && now.Due.After(*was.Due)) || (now.State == record.TaskDone && !now.Late)
 		staysLate := a.TaskByID(was.ID).Missed != nil // the work that remains may get a new period
 		if wasLate && isTimely && !staysLate && !a.hasSuperiorConfirmed(made) {
 			a.Failf("time.late", "%s was due at %s, and %s has moved that without the superior", was.Title, FormatMoment(*was.Due),
@@ -83,9 +83,9 @@ func (a *effectsAudit) checkDaysDue() {
 		// Polls are held on days off, and these tasks hold them up.
 		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
 		// A step of an election is due at once if its day in the plan has passed.
-		decidesResult = decidesResult || a.Procedure.Board == procedure.Elections && last == a.findDayDated(t)
+		decidesResult = decidesResult || (a.Procedure.Board == procedure.Elections && last == a.findDayDated(t))
 		// A recall that is called later cannot be held in time with due notice.
-		decidesResult = decidesResult || a.Case.Case.Kind == "recall" && t.Stage == "call"
+		decidesResult = decidesResult || (a.Case.Case.Kind == "recall" && t.Stage == "call")
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
 		isFormer := a.Case.Case.Kind == "admission" && t.Stage == "progress" && !a.isOrderedReport(t.Stage)
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {

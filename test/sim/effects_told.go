@@ -79,7 +79,7 @@ func (a *effectsAudit) noteRemovals(made *change) {
 		isReplaced := was.Unmanned || was.Recused != nil || was.Holder.Role == procedure.Service || len(a.W.Holders(post.Unit, post.Role)) == 0
 		// A community is a party to its own election, so the street confirms for its posts.
 		isParty := a.Procedure.Board == procedure.Elections && post.Role.Level() == procedure.Community
-		isReplaced = isReplaced || isParty && len(made.confirmed) > 0
+		isReplaced = isReplaced || (isParty && len(made.confirmed) > 0)
 		if !slices.ContainsFunc(made.confirmed, isAsked) && !isReplaced && !a.isOwnAct(made.proposal.Actor, post) {
 			a.removals = append(a.removals, removal{task: was, at: *now.ClosedAt})
 		}

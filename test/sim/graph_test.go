@@ -40,7 +40,8 @@ func TestAClosedCaseWhosePictureGoesOnIsReported(t *testing.T) {
 
 func TestTheGraphShowsWhereCasesStand(t *testing.T) {
 	Story(t, func(w *World) {
-		clerk, stranger := w.Actor(StatisticsBureau, procedure.DepartmentClerk), w.Appoint(DistrictCode+"-CGJ", procedure.DepartmentClerk)
+		clerk := w.Actor(StatisticsBureau, procedure.DepartmentClerk)
+		stranger := w.Appoint(DistrictCode+"-CGJ", procedure.DepartmentClerk)
 		c := Apply(w, clerk)
 		toJointReview(w, c)
 		read := func(by *Actor, path string) (g procedure.Graph) {

@@ -84,7 +84,7 @@ func (c *Case) checkLateness(e cases.EventView, a procedure.Answered) {
 
 // checkSignatures: a 会签 that has passed was signed by different people, and in no seat that stood for posts which did not exist.
 func (c *Case) checkSignatures(left procedure.Left) {
-	if c.Stage(left.Stage).Sign != procedure.All || left.Answer != procedure.Agree && left.Answer != procedure.AgreeIf {
+	if c.Stage(left.Stage).Sign != procedure.All || (left.Answer != procedure.Agree && left.Answer != procedure.AgreeIf) {
 		return
 	}
 	for _, t := range c.Tasks {
@@ -173,7 +173,8 @@ func (c *Case) checkClosed(e cases.EventView) {
 	if slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.State == record.TaskOpen || t.State == record.TaskBlocked }) {
 		c.Failf("closed.task", "a task is still open")
 	}
-	if r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"}); r.Status != http.StatusConflict {
+	r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"})
+	if r.Status != http.StatusConflict {
 		c.Failf("closed.takes", "a closed case answers an action with %s", r)
 	}
 	var v cases.Verification
@@ -186,7 +187,7 @@ func (c *Case) checkClosed(e cases.EventView) {
 // checkVotes counts the tasks of a stage with a quorum again: it passes with enough votes of different people, and fails only without.
 func (c *Case) checkVotes(left procedure.Left) {
 	q := c.Stage(left.Stage).Quorum
-	if q == nil || left.Answer != procedure.Agree && left.Answer != procedure.Object {
+	if q == nil || (left.Answer != procedure.Agree && left.Answer != procedure.Object) {
 		return
 	}
 	var seats, against int64
@@ -209,9 +210,9 @@ func (c *Case) checkVotes(left procedure.Left) {
 			return n >= q.Count
 		}
 		surplus := n*q.Share.Den - seats*q.Share.Num
-		return surplus > 0 || surplus == 0 && !q.Share.Strict
+		return surplus > 0 || (surplus == 0 && !q.Share.Strict)
 	}
-	if left.Answer == procedure.Agree && !enough(int64(len(agreed))) || left.Answer == procedure.Object && enough(seats-against) {
+	if (left.Answer == procedure.Agree && !enough(int64(len(agreed)))) || (left.Answer == procedure.Object && enough(seats-against)) {
 		c.Failf("quorum.miscounted", "%s ended with %s: of %d, %d agreed and %d objected", left.Title, left.Answer, seats, len(agreed), against)
 	}
 }

@@ -37,15 +37,15 @@ func TestCommonInvariants(t *testing.T) {
 		events []procedure.Event
 		rule   string
 	}{
-		"another decides":          {seat, []procedure.Event{answered(0, other, seat, false)}, ""},
-		"the applicant decides":    {seat, []procedure.Event{answered(0, procedure.Actor{User: "u1"}, seat, false)}, "self-approval"},
-		"his deputy decides":       {seat, []procedure.Event{answered(0, procedure.Actor{User: "u3", For: "u1"}, seat, false)}, "self-approval"},
-		"late after a transfer":    {seat, []procedure.Event{moved(-time.Hour), answered(time.Minute, other, colleague, true)}, ""},
-		"late for another's delay": {seat, []procedure.Event{moved(time.Hour), answered(61*time.Minute, other, colleague, true)}, "late.unjust"},
-		"a filled notice":          {seat, []procedure.Event{notice("选举日为2026年11月1日。")}, ""},
-		"a notice with a variable": {seat, []procedure.Event{notice("选举日为{day}。")}, "notice.unfilled"},
-		"signed in a real seat":    {seat, []procedure.Event{passed}, ""},
-		"one signature for all":    {procedure.Holder{Unit: DistrictCode, Role: procedure.AdmissionMember}, []procedure.Event{passed}, "countersign.cut"},
+		"another decides":          {seat: seat, events: []procedure.Event{answered(0, other, seat, false)}, rule: ""},
+		"the applicant decides":    {seat: seat, events: []procedure.Event{answered(0, procedure.Actor{User: "u1"}, seat, false)}, rule: "self-approval"},
+		"his deputy decides":       {seat: seat, events: []procedure.Event{answered(0, procedure.Actor{User: "u3", For: "u1"}, seat, false)}, rule: "self-approval"},
+		"late after a transfer":    {seat: seat, events: []procedure.Event{moved(-time.Hour), answered(time.Minute, other, colleague, true)}, rule: ""},
+		"late for another's delay": {seat: seat, events: []procedure.Event{moved(time.Hour), answered(61*time.Minute, other, colleague, true)}, rule: "late.unjust"},
+		"a filled notice":          {seat: seat, events: []procedure.Event{notice("选举日为2026年11月1日。")}, rule: ""},
+		"a notice with a variable": {seat: seat, events: []procedure.Event{notice("选举日为{day}。")}, rule: "notice.unfilled"},
+		"signed in a real seat":    {seat: seat, events: []procedure.Event{passed}, rule: ""},
+		"one signature for all":    {seat: procedure.Holder{Unit: DistrictCode, Role: procedure.AdmissionMember}, events: []procedure.Event{passed}, rule: "countersign.cut"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

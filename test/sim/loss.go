@@ -12,7 +12,7 @@ import (
 
 // mayLoseEngine deletes the engine's data before the first step and then at random, and rebuilds the open cases from the record as gongzhi recover does.
 func (w *World) mayLoseEngine() {
-	if w.Model.Losses == 0 || w.lost > 0 && w.losses.IntN(100) >= w.Model.Losses {
+	if w.Model.Losses == 0 || (w.lost > 0 && w.losses.IntN(100) >= w.Model.Losses) {
 		return
 	}
 	w.LoseEngine()

@@ -103,7 +103,7 @@ func (c *Case) answerAltered(t *Turn, body Object) bool {
 		if form, slip = w.makeSlip(by, c.schema(), form, c.Form()); slip == nil {
 			return false
 		}
-	case w.mixes(25) || w.isSchemer(by) && w.Upset(70):
+	case w.mixes(25) || (w.isSchemer(by) && w.Upset(70)):
 		gain := c.drawGain(form, func(field string) bool { return c.Writable(t, field) })
 		if gain == nil {
 			return false

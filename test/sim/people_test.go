@@ -27,7 +27,9 @@ func toJointReview(w *World, c *Case) {
 
 func TestRecusal_NoTaskIsHandedToTheApplicant(t *testing.T) {
 	Story(t, func(w *World) {
-		clerk, head, office := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk), AppointOnly(w, StatisticsBureau, procedure.DepartmentHead), AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
+		clerk := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk)
+		head := AppointOnly(w, StatisticsBureau, procedure.DepartmentHead)
+		office := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
 		task := Apply(w, clerk).OpenTasks()[0].ID
 		for _, how := range []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter} {
 			for _, to := range []*Actor{clerk, head} {
@@ -49,7 +51,8 @@ func TestRecusal_NoTaskIsHandedToTheApplicant(t *testing.T) {
 
 func TestRecusal_DeputiesAndSecondPosts(t *testing.T) {
 	Story(t, func(w *World) {
-		clerk, office := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk), AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
+		clerk := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk)
+		office := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
 		c := Apply(w, clerk)
 		task, today := c.OpenTasks()[0].ID, w.Today().String()
 		delegate := func(from, to *Actor) {
@@ -76,7 +79,8 @@ func TestRecusal_DeputiesAndSecondPosts(t *testing.T) {
 
 func TestRecusal_TheTaskGoesOneLevelUp(t *testing.T) {
 	Story(t, func(w *World) {
-		clerk, office := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk), AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
+		clerk := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk)
+		office := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
 		above := AppointOnly(w, GovernmentOffice, procedure.GovernmentOffice)
 		earlier := Apply(w, clerk)
 		SecondPost(w, clerk, SocialWorkOffice, procedure.AdmissionOffice, w.Today().String())
@@ -163,7 +167,8 @@ func TestVacancy_TheSweepSeatsATermThatBeginsLater(t *testing.T) {
 // overdue is an application that has lain with the office past its deadline.
 func overdue(w *World) (c *Case, office, other *Actor) {
 	AppointOnly(w, GovernmentOffice, procedure.GovernmentOffice)
-	office, other = AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice), w.Appoint(FinanceBureau, procedure.PurchaseOffice)
+	office = AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
+	other = w.Appoint(FinanceBureau, procedure.PurchaseOffice)
 	c = Apply(w, AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk))
 	w.Advance(w.Today().AddDays(20).Start().Add(10 * time.Hour))
 	return c, office, other
@@ -247,7 +252,8 @@ func TestLateness_NotOfASuccessorButOfWhoComesBack(t *testing.T) {
 
 func TestLateness_NotOfWhoWaitsForASigner(t *testing.T) {
 	Story(t, func(w *World) {
-		office, signer := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice), w.Appoint(FinanceBureau, procedure.PurchaseOffice)
+		office := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
+		signer := w.Appoint(FinanceBureau, procedure.PurchaseOffice)
 		c := Apply(w, AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk))
 		Hand(office, c.OpenTasks()[0].ID, procedure.ActAddBefore, signer).Must()
 		w.Advance(w.Today().AddDays(20).Start().Add(10 * time.Hour))

@@ -38,7 +38,7 @@ func (w *World) appointToOffice(street string, office procedure.Role) *Actor {
 
 // carries reports whether the actor has a role, or works in the office for which it stands.
 func (a *Actor) carries(role procedure.Role) bool {
-	return a.Role == role || role.IsOffice() && a.Office == role.Title()
+	return a.Role == role || (role.IsOffice() && a.Office == role.Title())
 }
 
 // DrawPlacements gives some of the staff of each street and its communities a random office and superior. The product may

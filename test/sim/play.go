@@ -134,7 +134,7 @@ func (w *World) wait(open []*Case) {
 	for _, c := range open {
 		due := slices.ContainsFunc(c.OpenTasks(), func(t cases.TaskView) bool { return !c.Stage(t.Stage).Optional })
 		c.Idle++
-		if !w.Calm || silent || timed && !due {
+		if !w.Calm || silent || (timed && !due) {
 			c.Idle = 0
 		}
 		if c.Idle > maxIdle {
@@ -160,7 +160,7 @@ func (w *World) wait(open []*Case) {
 
 // countStep holds the bound on the answers that a case takes in a calm world.
 func (c *Case) countStep() {
-	if !c.W.Calm || c.W.silence != nil && !c.W.silence.ended {
+	if !c.W.Calm || (c.W.silence != nil && !c.W.silence.ended) {
 		return
 	}
 	c.calmSteps++

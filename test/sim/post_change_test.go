@@ -120,7 +120,8 @@ func TestAFormerHolderWhoKeepsHisRightsIsReported(t *testing.T) {
 func TestTheHotlinePrintsTheSlipOfAComplaintWhoseClerkHasLeft(t *testing.T) {
 	Story(t, func(w *World) {
 		community := w.Communities[0].Code
-		clerk, hotline := AppointOnly(w, community, procedure.CommunityDirector), AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+		clerk := AppointOnly(w, community, procedure.CommunityDirector)
+		hotline := AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		form := Object{"topic": "投诉单位或工作人员", "what": "态度差", "community": community, "place": "大厅", "phone": "\u202d139 0000\u200b 0731\u202c"}
 		c := MustFile(clerk, w.PublishTemplate("report").Kind, form)
 		slip := "/cases/" + c.Number + "/slip"

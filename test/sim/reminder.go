@@ -207,9 +207,9 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 	noted, known := a.silence(t)
 	late := !k.paused() && now.After(k.deadline.Due)
 	// The first holders of a contract's payment are late from the start.
-	isOwed := len(t.holders) == 1 && (a.c.Case.Kind == small.Kind && t.stage.Name == small.Performance.Name ||
-		a.c.Case.Kind == purchase.Kind && t.stage.Name == purchase.Payment.Name ||
-		a.c.Case.Kind == grant.Project && (t.stage.CanPay() || t.stage.Name == "refund"))
+	isOwed := len(t.holders) == 1 && ((a.c.Case.Kind == small.Kind && t.stage.Name == small.Performance.Name) ||
+		(a.c.Case.Kind == purchase.Kind && t.stage.Name == purchase.Payment.Name) ||
+		(a.c.Case.Kind == grant.Project && (t.stage.CanPay() || t.stage.Name == "refund")))
 	if late && newcomer && !isOwed && !a.held && known && !noted && (t.own == nil || t.own.wasLate) {
 		a.c.Failf("deadline.own", "%s reaches %s after its deadline, and has no deadline of its own", t.title, to.Post())
 	}
@@ -273,7 +273,7 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 			a.fresh = append(a.fresh, sentReminder{kind: notify.Lapsed, at: e.At, to: t.holder()})
 		}
 		noted, known := a.silence(t)
-		if p.Cause == procedure.DropSilent && (known && !noted || !Simultaneous(t.redAt, e.At)) {
+		if p.Cause == procedure.DropSilent && ((known && !noted) || !Simultaneous(t.redAt, e.At)) {
 			a.c.Failf("reminder.silence", "%s is closed as unanswered at %s", t.title, FormatMoment(e.At))
 		}
 	case procedure.TaskReopened:

@@ -85,7 +85,7 @@ func (k *auditedClock) plan(now time.Time) {
 			k.schedule = append(k.schedule, r)
 			continue
 		}
-		applies := r.rung == procedure.RungRed || r.rung == procedure.RungEscalate || r.rung == procedure.RungYellow && !late
+		applies := r.rung == procedure.RungRed || r.rung == procedure.RungEscalate || (r.rung == procedure.RungYellow && !late)
 		if applies || r.until.After(now) {
 			k.schedule = append(k.schedule, expectedReminder{r.rung, now, LaterTime(now, r.until), r.optional || !applies})
 		}

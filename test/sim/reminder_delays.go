@@ -48,7 +48,7 @@ func (d *Delayer) Check() {
 func (d *Delayer) Delay(t *Turn) bool {
 	w := d.c.W
 	if _, drawn := d.delayed[t.Task.ID]; !drawn && d.percent > 0 {
-		d.delayed[t.Task.ID] = w.Chance(d.percent) || t.Task.Overdue != nil && w.Chance(70)
+		d.delayed[t.Task.ID] = w.Chance(d.percent) || (t.Task.Overdue != nil && w.Chance(70))
 	}
 	if d.delayed[t.Task.ID] && t.Task.Due != nil {
 		lastDay := calendar.DateOf(t.Task.Due.Add(-time.Second))

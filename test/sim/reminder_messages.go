@@ -109,7 +109,7 @@ func (m *messageAudit) expect(r sentReminder) {
 	w := m.c.W
 	// A warning that is delivered after its day, or after the deadline, may be untrue by then.
 	overdue := r.kind == notify.Red || r.kind == notify.Escalated || r.kind == notify.Lapsed
-	must := overdue || calendar.DateOf(r.at) == w.Today() && w.Now().Before(r.due)
+	must := overdue || (calendar.DateOf(r.at) == w.Today() && w.Now().Before(r.due))
 	if r.task != "" { // nothing is sent once a task has closed, and a task that lapses closes with its red card
 		t := m.c.reminders.task(r.task)
 		if t.lapsed && r.kind == notify.Red {
@@ -120,7 +120,7 @@ func (m *messageAudit) expect(r sentReminder) {
 	add := func(user string, must bool) {
 		key := reminderMessageKey(r.kind, r.task, r.at, user)
 		isRecused := r.task != "" && user == m.c.Case.Initiator && m.c.Driver.Judges != nil && m.c.Driver.Judges(m.c.reminders.task(r.task).stage.Name)
-		m.required[key] = m.required[key] || must && !isRecused
+		m.required[key] = m.required[key] || (must && !isRecused)
 		if r.kind == notify.Early || r.kind == notify.Yellow {
 			m.warnings[key] = warnedOf{user, r.task, r.shownDue.Unix()}
 		}
@@ -191,7 +191,7 @@ func (m *messageAudit) checkObjectors(knowsResult map[string]bool) {
 		}
 		// He or his post may have changed that opinion since, or have decided the case.
 		actedAgain := func(o *auditedTask) bool {
-			return o.answer != procedure.NoAnswer && (o.actor.User == t.actor.User || o.stage.Name == t.stage.Name && o.seat.IsSame(t.seat))
+			return o.answer != procedure.NoAnswer && (o.actor.User == t.actor.User || (o.stage.Name == t.stage.Name && o.seat.IsSame(t.seat)))
 		}
 		if slices.ContainsFunc(tasks[i+1:], actedAgain) {
 			continue

@@ -249,7 +249,7 @@ func (a *RoundAudit) VoidOpenRounds() {
 // VoidOpenRoundsOf is VoidOpenRounds for some stages.
 func (a *RoundAudit) VoidOpenRoundsOf(stages ...string) {
 	for _, r := range a.Rounds {
-		r.void = r.void || r.open && slices.Contains(stages, r.Stage)
+		r.void = r.void || (r.open && slices.Contains(stages, r.Stage))
 	}
 }
 
@@ -300,7 +300,7 @@ func (a *RoundAudit) result(r *AuditedRound) (result procedure.Answered, decided
 	for _, s := range r.Seats {
 		switch {
 		case s.answered == nil:
-			decided = decided && (s.silent || !s.live && (s.Added != "" || s.vacant))
+			decided = decided && (s.silent || (!s.live && (s.Added != "" || s.vacant)))
 		case s.answered.Answer == procedure.Return:
 			return *s.answered, true
 		case s.Added == "before": // advice
@@ -331,12 +331,12 @@ func (a *RoundAudit) leave(e cases.EventView) {
 	a.takenBack = nil
 	result, decided := a.result(r)
 	given := slices.ContainsFunc(r.Seats, func(s *auditedSeat) bool {
-		return s.silent && p.Answer == procedure.Silent || s.answered != nil && s.answered.Answer == p.Answer
+		return (s.silent && p.Answer == procedure.Silent) || (s.answered != nil && s.answered.Answer == p.Answer)
 	})
 	switch {
 	case !decided:
 		a.Failf("unheard", "%s ends at %s before all have answered or their time is up", p.Title, FormatMoment(e.At))
-	case !given || !a.rules[r.Stage].Hearing && p.Answer != result.Answer:
+	case !given || (!a.rules[r.Stage].Hearing && p.Answer != result.Answer):
 		a.Failf("result", "%s ends with %q, and its answers come to %q", p.Title, p.Answer, result.Answer)
 	}
 	a.OnLeave(r, result)

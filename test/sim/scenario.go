@@ -33,7 +33,8 @@ func (s Scenario) Take(event string) bool {
 
 // Steer chooses an answer that is offered and still to happen.
 func (s Scenario) Steer(t *Turn) {
-	if i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed && s.Take(t.Task.Stage+"/"+string(o.Answer)) }); i >= 0 {
+	i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed && s.Take(t.Task.Stage+"/"+string(o.Answer)) })
+	if i >= 0 {
 		t.Answer = t.Offers[i].Answer
 	}
 }

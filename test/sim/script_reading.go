@@ -46,7 +46,8 @@ func CopyReasons(c *Case) []string {
 
 // MessagesOf hands out the waiting messages, and returns the texts of a user's messages of one kind, the latest first.
 func MessagesOf(a *Actor, kind notify.Kind) (texts []string) {
-	if _, err := a.W.Program.Store.FanOut(context.Background(), notify.Tick{Engine: a.W.EngineNow, Case: a.W.Now()}); err != nil {
+	_, err := a.W.Program.Store.FanOut(context.Background(), notify.Tick{Engine: a.W.EngineNow, Case: a.W.Now()})
+	if err != nil {
 		a.W.Fatalf("script.messages", "", "%v", err)
 	}
 	var page record.Page[notifyapi.MessageView]

@@ -59,7 +59,8 @@ func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
 	Story(t, func(w *World) {
 		community := w.Communities[0].Code
 		street := w.StreetOf(community)
-		secretary, office := AppointOnly(w, community, procedure.PartySecretary), AppointOnly(w, street, procedure.StreetOffice)
+		secretary := AppointOnly(w, community, procedure.PartySecretary)
+		office := AppointOnly(w, street, procedure.StreetOffice)
 		inStreet := SecondPost(w, secretary, street, procedure.StreetOffice, w.Today().String())
 		MustFile(office, "election-programme", Object{"term": 7, "day": w.Today().AddDays(75), "chooser": "assembly", "parts": "both",
 			"party_term": 5, "party_day": w.Today().AddDays(40), "party_seats": 3, "communities": []string{community}})
@@ -87,9 +88,11 @@ func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
 	Story(t, func(w *World) {
 		community := w.Communities[0].Code
 		street := w.StreetOf(community)
-		director, office := AppointOnly(w, community, procedure.CommunityDirector), AppointOnly(w, street, procedure.StreetOffice)
+		director := AppointOnly(w, community, procedure.CommunityDirector)
+		office := AppointOnly(w, street, procedure.StreetOffice)
 		inStreet := SecondPost(w, director, street, procedure.StreetOffice, w.Today().String())
-		clerk, reviewer := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk), AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
+		clerk := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk)
+		reviewer := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
 		for _, forStreet := range []*Actor{inStreet, office} {
 			c, by := Apply(w, clerk), map[string]*Actor{community: director, street: forStreet}
 			Say(reviewer, c.OpenTasks()[0].ID, procedure.Accept).Must()

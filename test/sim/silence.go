@@ -69,7 +69,7 @@ func (w *World) drawSilence(open []*Case) {
 				continue
 			}
 			drawn := w.Rand.IntN(len(c.Procedure.Stages)+silencesPerCase) < silencesPerCase
-			if drawn || len(c.peersOf(t)) > 0 && w.Chance(peerSilencePercent) {
+			if drawn || (len(c.peersOf(t)) > 0 && w.Chance(peerSilencePercent)) {
 				c.beginSilence(t)
 				return
 			}

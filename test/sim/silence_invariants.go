@@ -182,7 +182,7 @@ func (s *silence) mayWork(a *Actor) bool {
 		r.Into(&page)
 	}
 	return slices.ContainsFunc(page.Actions, func(o cases.ActionView) bool {
-		return o.Allowed && (o.Action == procedure.ActAnswer || o.Action == procedure.ActDelegate) || o.First != nil
+		return (o.Allowed && (o.Action == procedure.ActAnswer || o.Action == procedure.ActDelegate)) || o.First != nil
 	})
 }
 
@@ -284,7 +284,7 @@ func (s *silence) remediesOf(a *Actor) []cases.ActionView {
 	var page cases.CaseDetail
 	r.Into(&page)
 	return slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
-		return o.Task != s.task || !o.Allowed || o.Action != procedure.ActUrge && o.Action != procedure.ActTransfer
+		return o.Task != s.task || !o.Allowed || (o.Action != procedure.ActUrge && o.Action != procedure.ActTransfer)
 	})
 }
 

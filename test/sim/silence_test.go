@@ -65,16 +65,16 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 			check func()
 			fault PlantedFault
 		}{
-			{"unlisted", s.checkListed, PlantedFault{On: "GET /incidents", From: s.task, To: "another"}},
-			{"unreminded", s.checkReminded, PlantedFault{On: messages, From: `"at":"2026`, To: `"at":"2025`}},
-			{"digests", s.checkReminded, PlantedFault{On: messages, From: `"at":"[^"]+"`, To: `"at":"2026-01-05T09:00:00+08:00"`}},
-			{"repeated", s.checkReminded, PlantedFault{On: messages, From: `"kind":"daily"`, To: `"kind":"weekly"`}},
-			{"red-card", s.checkCard, PlantedFault{On: "GET /tasks/", From: `"opened_at"`, To: `"card":"red","opened_at"`}},
-			{"red-card", s.checkCard, PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`}},
-			{"untold", s.checkAnotherTold, PlantedFault{On: messages, From: anything, To: `{}`}},
-			{"powerless", s.checkAnotherTold, PlantedFault{On: "GET /cases/", From: `"allowed":true`, To: `"allowed":false`}},
-			{"closed-task", s.checkReminded, PlantedFault{On: messages, From: s.task, To: c.Tasks[0].ID}},
-			{"end-date", s.checkMatterEnded, PlantedFault{On: "GET /lists/", From: `"valid_until":"2026`, To: `"valid_until":"2025`}},
+			{rule: "unlisted", check: s.checkListed, fault: PlantedFault{On: "GET /incidents", From: s.task, To: "another"}},
+			{rule: "unreminded", check: s.checkReminded, fault: PlantedFault{On: messages, From: `"at":"2026`, To: `"at":"2025`}},
+			{rule: "digests", check: s.checkReminded, fault: PlantedFault{On: messages, From: `"at":"[^"]+"`, To: `"at":"2026-01-05T09:00:00+08:00"`}},
+			{rule: "repeated", check: s.checkReminded, fault: PlantedFault{On: messages, From: `"kind":"daily"`, To: `"kind":"weekly"`}},
+			{rule: "red-card", check: s.checkCard, fault: PlantedFault{On: "GET /tasks/", From: `"opened_at"`, To: `"card":"red","opened_at"`}},
+			{rule: "red-card", check: s.checkCard, fault: PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`}},
+			{rule: "untold", check: s.checkAnotherTold, fault: PlantedFault{On: messages, From: anything, To: `{}`}},
+			{rule: "powerless", check: s.checkAnotherTold, fault: PlantedFault{On: "GET /cases/", From: `"allowed":true`, To: `"allowed":false`}},
+			{rule: "closed-task", check: s.checkReminded, fault: PlantedFault{On: messages, From: s.task, To: c.Tasks[0].ID}},
+			{rule: "end-date", check: s.checkMatterEnded, fault: PlantedFault{On: "GET /lists/", From: `"valid_until":"2026`, To: `"valid_until":"2025`}},
 		} {
 			require.Empty(t, ViolationsOf(w, control.check), control.rule)
 			require.Contains(t, ViolationsWithFault(c, control.fault, control.check), "silence."+control.rule)

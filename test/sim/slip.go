@@ -167,7 +167,7 @@ func (run *CleanRun) Spoil(ctx context.Context, t Target, draw uint64) ([]Slip, 
 		}
 		s.play()
 	})
-	if err != nil || len(violations) == 0 && s.slip.Verdict == "" {
+	if err != nil || (len(violations) == 0 && s.slip.Verdict == "") {
 		return s.caught, err
 	}
 	if len(violations) > 0 {

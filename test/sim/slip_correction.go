@@ -95,7 +95,8 @@ func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
 	if s.entry.task.ID == "" || !isRecused(s.clientOf(s.entry)) {
 		return nil
 	}
-	if colleagues := slices.DeleteFunc(s.WhoMayAnswer(post), func(a *Actor) bool { return isRecused(a.Client) }); len(colleagues) > 0 {
+	colleagues := slices.DeleteFunc(s.WhoMayAnswer(post), func(a *Actor) bool { return isRecused(a.Client) })
+	if len(colleagues) > 0 {
 		return colleagues
 	}
 	if post.Role.Level() == procedure.Community {
@@ -226,7 +227,7 @@ func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	named := slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
 	isUnnamed := func(h procedure.Holder) bool { return !slices.ContainsFunc(named, h.IsSame) }
 	hasAnswered := func(step *tapedStep) bool { return step.answers && step.task.Case == s.number }
-	isDue := s.made.closed || p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered) || len(p.Notices) > 0
+	isDue := s.made.closed || (p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered)) || len(p.Notices) > 0
 	isClerical := clericalField.MatchString(s.Field) && slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool {
 		return string(p.Kind) == s.Procedure
 	})

@@ -325,7 +325,7 @@ func findClosest(wanted string, lines []string) (closest string) {
 
 // CorrectionsOf returns the notices that correct the one with an id, or any if that is empty.
 func CorrectionsOf(e CaseEnding, id string) []cases.NoticeView {
-	return slices.DeleteFunc(slices.Clone(e.Notices), func(n cases.NoticeView) bool { return n.Corrects == "" || id != "" && n.Corrects != id })
+	return slices.DeleteFunc(slices.Clone(e.Notices), func(n cases.NoticeView) bool { return n.Corrects == "" || (id != "" && n.Corrects != id) })
 }
 
 func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
@@ -361,7 +361,7 @@ func (c comparison) compareNotices(want, got CaseEnding) {
 				wrong = other
 			}
 		}
-		isCorrection := n.Corrects != "" || n.Version != "" && strings.Contains(n.Text, "。更正")
+		isCorrection := n.Corrects != "" || (n.Version != "" && strings.Contains(n.Text, "。更正"))
 		if !isCorrection && len(wrong) > 0 && len(CorrectionsOf(got, n.ID)) == 0 {
 			c.w.Fatalf("slip.notice.uncorrected."+n.What, got.Number, "%s says %q, and has no correction notice", n.Title, wrong[0])
 		}

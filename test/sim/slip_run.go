@@ -54,7 +54,7 @@ func (s *slipRun) play() {
 		return
 	}
 	othersKeepIt := slices.ContainsFunc(s.made.preview.Findings, func(f procedure.Finding) bool { return f.Code == procedure.CodeNotUndone })
-	if othersKeepIt || s.made.closed && (!onCourse || s.made.preview.AffectsResult) {
+	if othersKeepIt || (s.made.closed && (!onCourse || s.made.preview.AffectsResult)) {
 		s.checkValuesOnly()
 		s.slip.Verdict = Corrected
 		return
@@ -215,7 +215,7 @@ func (s *slipRun) replacesSlip(step *tapedStep) bool {
 	isAskedAnew := isSameValue(before[field], nil) && slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, field)
 	// Nor does it where a value is typed again, and the server completes it as before.
 	isTypedAgain := step.form[field] != nil && !isSameValue(step.form[field], before[field])
-	return !isSameValue(before[field], after[field]) || isTypedAgain || isAskedAnew && s.fields[0] == field || s.fields[0] != field && isSameRow
+	return !isSameValue(before[field], after[field]) || isTypedAgain || (isAskedAnew && s.fields[0] == field) || (s.fields[0] != field && isSameRow)
 }
 
 // marksOtherBidders reports whether a step begins the marking online while the slip changes who is marked. The tape has the marks by
@@ -281,7 +281,7 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 		}
 		first = cmp.Or(first, no)
 		lacksTask := no != nil && (no.response == nil || no.response.Problem.Code == "resident.not_asked")
-		isBehind := lacksTask || isLast && s.states[s.number].State.Open()
+		isBehind := lacksTask || (isLast && s.states[s.number].State.Open())
 		if !isBehind {
 			return no
 		}

@@ -112,7 +112,7 @@ func (k *Takeover) session(unit string, role procedure.Role) *Client {
 		if login == w.Admin.User && role == procedure.Admin {
 			continue
 		}
-		if holds || route.name == "delegation" && len(me.Represents) > 0 {
+		if holds || (route.name == "delegation" && len(me.Represents) > 0) {
 			return c
 		}
 	}
@@ -151,7 +151,8 @@ func (k *Takeover) newAccount() string {
 
 // Appoint asks for a post. Nobody approves it if it waits.
 func (k *Takeover) Appoint(login, unit string, role procedure.Role) {
-	if r := k.w.Admin.Post("/posts", Object{"user": login, "unit": unit, "role": role, "from": k.w.Today().String()}); r.OK() {
+	r := k.w.Admin.Post("/posts", Object{"user": login, "unit": unit, "role": role, "from": k.w.Today().String()})
+	if r.OK() {
 		var p record.Post
 		r.Into(&p)
 		if !p.Waits {

@@ -120,7 +120,7 @@ func (w *World) Change(do func(*World) error) error {
 // begin returns the step of a request that is about to be sent, or nil if it is of no use in a replay. t may be nil.
 func (t *tape) begin(c *Client, q apiclient.Request) *tapedStep {
 	w := c.W
-	if t == nil || q.Method == http.MethodGet && w.observing && strings.HasPrefix(q.Path, "/cases/") {
+	if t == nil || (q.Method == http.MethodGet && w.observing && strings.HasPrefix(q.Path, "/cases/")) {
 		return nil
 	}
 	s := &tapedStep{at: w.Now(), client: c, cookies: maps.Clone(c.cookies), token: c.Token, request: q}
@@ -167,7 +167,7 @@ func (t *tape) lastStates() caseStates {
 
 // finish keeps a step that begin has returned, if its request was accepted. A read is kept only if it shows a new token.
 func (t *tape) finish(s *tapedStep, r *Response) {
-	if s == nil || !r.OK() || strings.HasSuffix(s.request.Path, "/check") && s.task.ID != "" {
+	if s == nil || !r.OK() || (strings.HasSuffix(s.request.Path, "/check") && s.task.ID != "") {
 		return
 	}
 	for _, token := range findTokens([]byte(s.request.Path+" "+s.token), s.body().Data) {
@@ -263,7 +263,7 @@ func replaceTokens(text []byte, replace func(string) string) []byte {
 }
 
 func isTokenByte(b byte) bool {
-	return b >= '0' && b <= '9' || b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b == '-' || b == '_'
+	return (b >= '0' && b <= '9') || (b >= 'a' && b <= 'z') || (b >= 'A' && b <= 'Z') || b == '-' || b == '_'
 }
 
 // isToken reports whether a long word is neither a name in lower case, nor a day, nor the number of a case.

@@ -160,7 +160,8 @@ func (r *replay) clientOf(s *tapedStep) *Client {
 func (r *replay) learnTokens(s *tapedStep, shown []string) {
 	for _, token := range s.needed {
 		hasOtherLength := func(other string) bool { return len(other) != len(token) }
-		was, is := slices.DeleteFunc(slices.Clone(s.shown), hasOtherLength), slices.DeleteFunc(slices.Clone(shown), hasOtherLength)
+		was := slices.DeleteFunc(slices.Clone(s.shown), hasOtherLength)
+		is := slices.DeleteFunc(slices.Clone(shown), hasOtherLength)
 		if i := slices.Index(was, token); i < len(is) && !slices.Contains(is, token) {
 			r.tokens[token] = is[i]
 		}

@@ -53,7 +53,7 @@ func (w *World) validUnitChange(u record.Unit) UnitChange {
 		}
 		peers = slices.DeleteFunc(peers, func(o record.Unit) bool { return !slices.Contains(applicants, o.Code) })
 	}
-	if len(peers) == 0 || u.Level == procedure.Community && len(w.CommunitiesOf(u.Parent)) == 1 {
+	if len(peers) == 0 || (u.Level == procedure.Community && len(w.CommunitiesOf(u.Parent)) == 1) {
 		return changes[0]
 	}
 	changes = append(changes, UnitChange{Action: "merge", Unit: u.Code, To: Pick(w, peers).Code})

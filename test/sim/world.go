@@ -127,7 +127,8 @@ func (w *World) startEngine(now time.Time) {
 
 // StartProgram starts the product in this process, with the world's configuration and engine.
 func (w *World) StartProgram(ctx context.Context) (err error) {
-	if w.Program, err = app.NewInProcess(ctx, w.Config, w.Engine, skipped{w}, slog.New(errorLog{w}), w.Without...); err != nil {
+	w.Program, err = app.NewInProcess(ctx, w.Config, w.Engine, skipped{w}, slog.New(errorLog{w}), w.Without...)
+	if err != nil {
 		return err
 	}
 	w.Engine.Register(w.Program.Activities...)

@@ -41,7 +41,8 @@ func testFeedback(t *testing.T, b bundle) {
 	received := func(user string, grants ...record.FeedbackGrant) string {
 		return ids(record.FeedbackFilter{User: user, Received: true, State: record.FeedbackWaiting, Grants: grants})
 	}
-	admin, oversight := record.FeedbackGrant{Desk: record.DeskAdmin, Unit: "FB"}, record.FeedbackGrant{Desk: record.DeskOversight, Unit: "FB"}
+	admin := record.FeedbackGrant{Desk: record.DeskAdmin, Unit: "FB"}
+	oversight := record.FeedbackGrant{Desk: record.DeskOversight, Unit: "FB"}
 	require.Equal(t, []string{"cbaa", "aab", "aabc", "", "", ""}, []string{ids(record.FeedbackFilter{User: "writer"}), received("reader", admin),
 		received("reader", admin, oversight), received("reader"), received("accused", admin, oversight), received("writer", admin, oversight)})
 

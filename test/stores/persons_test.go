@@ -17,7 +17,8 @@ func testPersons(t *testing.T, b bundle) {
 	storetest.SaveTree(t, b.Bundle)
 	file := func(id string, seen int64) (string, error) {
 		start := storetest.Filing(id)
-		start.Form, start.Command.Persons = []byte(`{"card":"`+card+`"}`), []procedure.PersonSeen{{Kind: storetest.Kind, Number: card, Seen: seen}}
+		start.Form = []byte(`{"card":"` + card + `"}`)
+		start.Command.Persons = []procedure.PersonSeen{{Kind: storetest.Kind, Number: card, Seen: seen}}
 		filed, _, err := s.StartCase(ctx, start)
 		return filed.Case, err
 	}

@@ -73,7 +73,8 @@ func saveRolls(t *testing.T, b bundle) {
 
 	require.NoError(t, b.AddSupplier(ctx, bidding.Supplier{ID: "s1", Code: "91", Name: "示例-公司", Contact: "示例-户主7", Phone: "19900000007"}, "hash"))
 
-	at, v := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}, electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now}
+	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
+	v := electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now}
 	_, err = b.BringElectorate(ctx, electorateOf, at, electionstest.Voters(1, 600), v)
 	require.NoError(t, err)
 	_, err = b.CorrectElectorate(ctx, electorateOf, []string{"00007"}, electionstest.Voters(700, 700), v)

@@ -279,7 +279,7 @@ func (c *cluster) underFire(t *testing.T, w, living *town, number string, stages
 	var calls []call
 	for login, stage := range stages {
 		task, key := w.task(t, number, stage, login), crand.Text()
-		calls = append(calls, call{login, key, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Agree, ""), Key: key}})
+		calls = append(calls, call{login: login, key: key, q: request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Agree, ""), Key: key}})
 	}
 	var mu sync.Mutex
 	var written []acknowledged
@@ -352,13 +352,13 @@ func TestClusterRefusesWhatCannotWork(t *testing.T) {
 		env     []string
 		text    string
 	}{
-		"nothing set":        {"gongzhi-server", nil, "GONGZHI_DATABASE_URL"},
-		"nothing to do with": {"gongzhi-worker", nil, "GONGZHI_DATABASE_URL"},
-		"no files":           {"gongzhi-server", []string{"GONGZHI_DATABASE_URL=" + dsn}, "GONGZHI_BLOB_URL"},
-		"no key of votes":    {"gongzhi-worker", []string{"GONGZHI_DATABASE_URL=" + dsn}, "GONGZHI_BALLOT_KEY"},
-		"not migrated":       {"gongzhi-server", []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_BLOB_URL=file:///tmp", "GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32)}, "migrate"},
-		"a short key":        {"gongzhi-worker", []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_PAYLOAD_KEY=abc"}, "GONGZHI_PAYLOAD_KEY"},
-		"twice":              {"gongzhi-worker", []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_DATABASE_URL_FILE=/x"}, "只能给一个"},
+		"nothing set":        {program: "gongzhi-server", env: nil, text: "GONGZHI_DATABASE_URL"},
+		"nothing to do with": {program: "gongzhi-worker", env: nil, text: "GONGZHI_DATABASE_URL"},
+		"no files":           {program: "gongzhi-server", env: []string{"GONGZHI_DATABASE_URL=" + dsn}, text: "GONGZHI_BLOB_URL"},
+		"no key of votes":    {program: "gongzhi-worker", env: []string{"GONGZHI_DATABASE_URL=" + dsn}, text: "GONGZHI_BALLOT_KEY"},
+		"not migrated":       {program: "gongzhi-server", env: []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_BLOB_URL=file:///tmp", "GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32)}, text: "migrate"},
+		"a short key":        {program: "gongzhi-worker", env: []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_PAYLOAD_KEY=abc"}, text: "GONGZHI_PAYLOAD_KEY"},
+		"twice":              {program: "gongzhi-worker", env: []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_DATABASE_URL_FILE=/x"}, text: "只能给一个"},
 	} {
 		p := launch(t, c.env, c.program)
 		require.NotZero(t, p.ends(t), name)

@@ -20,12 +20,12 @@ const composeLimit = 10 * time.Minute
 
 // notRunWithoutDocker lists the printed lines on Compose that the drill does not run.
 var notRunWithoutDocker = []exemption{
-	{"compose.md#完全不能上网的机器", "", "it builds, saves and loads images"},
-	{"compose.md#升级", "docker compose ", "it needs two images, and Compose's own scaling and replacement of containers"},
-	{"compose.md#别的命令", "docker compose up -d --no-deps --force-recreate ", "it relies on Compose to replace containers"},
-	{"compose.md#别的命令", "docker compose run --rm server gongzhi-server key retire ", "it needs those replaced containers"},
-	{"compose.md#别的命令", "docker compose -f ", "it needs the images of Prometheus and of Temporal's UI"},
-	{"upgrade.md#Compose", "docker compose --profile backup build", "it builds images"},
+	{section: "compose.md#完全不能上网的机器", prefix: "", reason: "it builds, saves and loads images"},
+	{section: "compose.md#升级", prefix: "docker compose ", reason: "it needs two images, and Compose's own scaling and replacement of containers"},
+	{section: "compose.md#别的命令", prefix: "docker compose up -d --no-deps --force-recreate ", reason: "it relies on Compose to replace containers"},
+	{section: "compose.md#别的命令", prefix: "docker compose run --rm server gongzhi-server key retire ", reason: "it needs those replaced containers"},
+	{section: "compose.md#别的命令", prefix: "docker compose -f ", reason: "it needs the images of Prometheus and of Temporal's UI"},
+	{section: "upgrade.md#Compose", prefix: "docker compose --profile backup build", reason: "it builds images"},
 }
 
 // TestDrillCompose follows the handbook's page on Compose without a Docker engine. Each service is a process with the command, environment,

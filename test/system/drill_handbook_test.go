@@ -24,11 +24,11 @@ var drilledPages = []string{"install.md", "backup.md", "recovery.md", "cluster.m
 
 // notRun lists the lines of those pages that the drill does not run.
 var notRun = []exemption{
-	{"install.md#装上程序", "make install ", "it compiles everything anew; the script that it then calls also fills both packages"},
-	{"install.md#连不上外网", "GOPROXY=", "a setting with a placeholder"},
-	{"install.md#连不上外网", "NPM_CONFIG_REGISTRY=", "a setting with a placeholder"},
-	{"cluster.md#用 Kubernetes", "kubectl ", "it needs a Kubernetes cluster; the page says that it was not run"},
-	{"upgrade.md#Compose", "docker compose ", "TestDrillCompose follows this section"},
+	{section: "install.md#装上程序", prefix: "make install ", reason: "it compiles everything anew; the script that it then calls also fills both packages"},
+	{section: "install.md#连不上外网", prefix: "GOPROXY=", reason: "a setting with a placeholder"},
+	{section: "install.md#连不上外网", prefix: "NPM_CONFIG_REGISTRY=", reason: "a setting with a placeholder"},
+	{section: "cluster.md#用 Kubernetes", prefix: "kubectl ", reason: "it needs a Kubernetes cluster; the page says that it was not run"},
+	{section: "upgrade.md#Compose", prefix: "docker compose ", reason: "TestDrillCompose follows this section"},
 }
 
 // TestDrillHandbook installs, backs up, restores and upgrades one machine and a cluster, each in a fresh Debian, with the commands that the

@@ -28,7 +28,7 @@ func TestDrillMoveInterrupted(t *testing.T) {
 				t.Fatalf("the move has ended before it could be killed at %q: %s", step, p.out)
 			default:
 			}
-			return strings.Contains(p.out.String(), step) || strings.Contains(p.out.String(), "上一次") && !strings.Contains(step, "Temporal")
+			return strings.Contains(p.out.String(), step) || (strings.Contains(p.out.String(), "上一次") && !strings.Contains(step, "Temporal"))
 		})
 		p.kill()
 	}

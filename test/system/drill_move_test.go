@@ -116,7 +116,8 @@ func TestDrillMoveRefuses(t *testing.T) {
 	refuses(c, "move.payload_key")
 	exec("DELETE FROM settings WHERE id = 'payload.key'")
 
-	vote, file := k.Cases["voting"], storetest.QueryRows(t, db, "SELECT min(sha256) FROM attachments WHERE case_number <> ''")[0]
+	vote := k.Cases["voting"]
+	file := storetest.QueryRows(t, db, "SELECT min(sha256) FROM attachments WHERE case_number <> ''")[0]
 	exec("DELETE FROM poll_leaves WHERE poll = $1 AND idx >= 4", vote) // as in an older backup
 	exec("DELETE FROM poll_checkpoints WHERE poll = $1", vote)
 	exec("UPDATE polls SET leaves = 4 WHERE number = $1", vote)

@@ -30,9 +30,9 @@ func TestDrillProxies(t *testing.T) {
 	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
 	require.NoError(t, err)
 	for name, c := range map[string]struct{ sample, around, args string }{
-		"nginx": {"nginx.conf", `daemon off; master_process off; pid DIR/pid; events {} http { access_log off; client_body_temp_path DIR/a;
-			proxy_temp_path DIR/b; fastcgi_temp_path DIR/c; uwsgi_temp_path DIR/d; scgi_temp_path DIR/e; SAMPLE }`, "-e stderr -c DIR/conf"},
-		"caddy": {"Caddyfile", "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\nSAMPLE", "run --adapter caddyfile --config DIR/conf"},
+		"nginx": {sample: "nginx.conf", around: `daemon off; master_process off; pid DIR/pid; events {} http { access_log off; client_body_temp_path DIR/a;
+			proxy_temp_path DIR/b; fastcgi_temp_path DIR/c; uwsgi_temp_path DIR/d; scgi_temp_path DIR/e; SAMPLE }`, args: "-e stderr -c DIR/conf"},
+		"caddy": {sample: "Caddyfile", around: "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\nSAMPLE", args: "run --adapter caddyfile --config DIR/conf"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			program := installed(t, name, "need-"+name)

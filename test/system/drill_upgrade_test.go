@@ -40,7 +40,8 @@ func TestDrillUpgrade(t *testing.T) {
 	plain := c.changed("GONGZHI_WORKER_VERSIONS=") // all builds are called dev: only the last worker carries a version
 	require.Zero(t, launch(t, plain.env, former+"/gongzhi-server", "migrate").ends(t))
 	copyPeople(t, seeded, c)
-	oldWorker, oldServer := launch(t, plain.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动"), launch(t, plain.env, former+"/gongzhi-server").ready(t, "共治接口")
+	oldWorker := launch(t, plain.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动")
+	oldServer := launch(t, plain.env, former+"/gongzhi-server").ready(t, "共治接口")
 	base, to := balancer(t)
 	to(oldServer)
 	w := newTown(base, c.password)

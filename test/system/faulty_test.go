@@ -64,7 +64,7 @@ func faultyStories() *script {
 		in               community
 		ruling           procedure.Answer
 		votes            []int
-	}{{"six for five seats", "sq0101.jing", huaiyin, "agree", []int{35, 34, 33, 30, 20, 20}}, {"secretary not elected", "sq0102.duan", shiliu, "object", []int{22, 35, 34, 33, 30, 10}}} {
+	}{{story: "six for five seats", secretary: "sq0101.jing", in: huaiyin, ruling: "agree", votes: []int{35, 34, 33, 30, 20, 20}}, {story: "secretary not elected", secretary: "sq0102.duan", in: shiliu, ruling: "object", votes: []int{22, 35, 34, 33, 30, 10}}} {
 		s.partyElection(e.story, e.in, e.secretary, civil("2026-11-11"), e.votes...)
 		s.on(e.story, civil("2026-11-11"), says(e.in.street, "base", e.ruling), fills(e.secretary, "session", "submit", fields{"secretary": voterName(e.in.code, 50)}),
 			says(e.in.street, "approval", "agree"), says(e.secretary, "handover", "submit"), endsWith(procedure.Completed, ""))
@@ -77,8 +77,8 @@ func faultyStories() *script {
 	for _, p := range []struct {
 		story, item, channel string
 		offers               []fields
-	}{{"invalid winner", "助餐服务", "talks", void}, {"one valid offer", "助浴服务", "talks", offers()[:1]}, {"overtyped price", "助洁服务", "tender", overtyped},
-		{"signed past a challenge", "助医服务", "talks", offers()}, {"sound tender", "助行服务", "tender", offers()}} {
+	}{{story: "invalid winner", item: "助餐服务", channel: "talks", offers: void}, {story: "one valid offer", item: "助浴服务", channel: "talks", offers: offers()[:1]}, {story: "overtyped price", item: "助洁服务", channel: "tender", offers: overtyped},
+		{story: "signed past a challenge", item: "助医服务", channel: "talks", offers: offers()}, {story: "sound tender", item: "助行服务", channel: "tender", offers: offers()}} {
 		s.invitationBy(p.channel, 21, p.story, p.item, open, civil("2027-03-01"))
 		s.opening(p.story, open)
 		s.on(p.story, open, awards(p.offers)...)

@@ -181,7 +181,7 @@ func (s *script) elections() {
 		story string
 		in    community
 		day   string
-	}{{"election ended", chaosheng, "2026-11-08"}, {"election before the poll", shiliu, "2026-12-27"}, {"election before nomination", tingyu, "2027-01-10"}} {
+	}{{story: "election ended", in: chaosheng, day: "2026-11-08"}, {story: "election before the poll", in: shiliu, day: "2026-12-27"}, {story: "election before nomination", in: tingyu, day: "2027-01-10"}} {
 		s.election(e.story, e.in, civil(e.day), 90, 85, 80, 45)
 		s.on(e.story, civil(e.day).AddDays(1), e.in.certifies()...)
 	}
@@ -423,7 +423,7 @@ func (s *script) grantCall(story string, last calendar.Date, form, applicant fie
 }
 
 func (s *script) grants() {
-	for _, g := range []struct{ story, title, last string }{{"grant with a project", "助残公益创投", "2026-11-22"}, {"grant before screening", "为老公益创投", "2026-12-21"}} {
+	for _, g := range []struct{ story, title, last string }{{story: "grant with a project", title: "助残公益创投", last: "2026-11-22"}, {story: "grant before screening", title: "为老公益创投", last: "2026-12-21"}} {
 		s.grantCall(g.story, civil(g.last), fields{"title": g.title, "from": "2027-03-01", "until": "2027-11-30"}, fields{"name": "示例-邻里互助社"})
 	}
 	s.on("grant project", civil("2026-12-07"), openedBy("grant with a project", "grant-project"))

@@ -386,7 +386,7 @@ func seesTheWay(t *testing.T, spans *tracetest.InMemoryExporter, request, number
 	})
 	for _, s := range found {
 		if strings.HasPrefix(s.Name, "temporal ") || strings.HasPrefix(s.Name, "workflow ") || strings.HasPrefix(s.Name, "activity ") ||
-			s.Name == "append" || s.Name == request || strings.HasPrefix(s.Name, "sql ") && below(found, s, "activity ", "append") {
+			s.Name == "append" || s.Name == request || (strings.HasPrefix(s.Name, "sql ") && below(found, s, "activity ", "append")) {
 			require.Contains(t, s.Attributes, telemetry.Case.String(number), s.Name)
 		}
 	}

@@ -42,7 +42,8 @@ func TestAddingToARoll(t *testing.T) {
 			require.Empty(t, r.Questions, who)
 			return r
 		}
-		want, stored := read(whole().csv(t), ballot.Occasion{}), read(whole().set(3, i.subject, "#REF!").csv(t), ballot.Occasion{})
+		want := read(whole().csv(t), ballot.Occasion{})
+		stored := read(whole().set(3, i.subject, "#REF!").csv(t), ballot.Occasion{})
 		require.Len(t, stored.Lines, 3, who)
 		more := corrected(t, i, whole(), whole()[3][i.subject])
 		got := read(more, ballot.Occasion{Current: stored.Lines})

@@ -76,16 +76,16 @@ func TestTheShapeOfAColumnMarksItsRows(t *testing.T) {
 		odds, marked     int
 		summarized       bool
 	}{
-		{"在外地登记", "", "√", 4, 4, false}, {"是否已网签", "是", "否", 2, 2, false}, {"审核", "√", "", 2, 2, false}, {"票数", "1", "0", 1, 1, false},
-		{"另有安排", "", "√", 4, 0, true}, {"办结日", "", "2026-01-02", 3, 0, true}, {"在别处", "否", "是", 3, 3, false},
-		{"人员状态", "正常", "在押", 1, 1, false}, {"备注", "", "已换门禁", 1, 0, true},
-		{"人员状态", "在家", "参军", 2, 2, false}, {"编制", "在编", "借用", 2, 0, true}, {"是否连任", "是", "否", 2, 0, true},
-		{"社工证", "无", "初级", 2, 0, true}, {"备注", "", "已退休", 1, 0, true}, {"备注", "", "已回老家", 1, 1, false},
-		{"备注", "", "楼长", 2, 0, true}, {"备用电话", "", "13800000000", 2, 0, true}, {"党员", "", "是", 2, 0, true},
-		{"维修资金", "", "未缴", 2, 0, true}, {"退役军人", "", "是", 2, 0, true}, {"装修日期", "", "2025-03-01", 2, 0, true},
-		{"本人到场", "是", "否", 5, 0, true}, {"编制", "在编", "借用", 4, 0, true}, {"兵役状况", "未服兵役", "已服兵役", 1, 0, true},
-		{"户籍类型", "本地", "非本地", 2, 0, true}, {"学历", "初中", "本科", 4, 0, true}, {"片区", "东片", "西片", 5, 0, false},
-		{"资格审查", "不合格", "合格", 2, 6, false},
+		{head: "在外地登记", odd: "√", odds: 4, marked: 4}, {head: "是否已网签", usual: "是", odd: "否", odds: 2, marked: 2}, {head: "审核", usual: "√", odds: 2, marked: 2}, {head: "票数", usual: "1", odd: "0", odds: 1, marked: 1},
+		{head: "另有安排", odd: "√", odds: 4, summarized: true}, {head: "办结日", odd: "2026-01-02", odds: 3, summarized: true}, {head: "在别处", usual: "否", odd: "是", odds: 3, marked: 3},
+		{head: "人员状态", usual: "正常", odd: "在押", odds: 1, marked: 1}, {head: "备注", odd: "已换门禁", odds: 1, summarized: true},
+		{head: "人员状态", usual: "在家", odd: "参军", odds: 2, marked: 2}, {head: "编制", usual: "在编", odd: "借用", odds: 2, summarized: true}, {head: "是否连任", usual: "是", odd: "否", odds: 2, summarized: true},
+		{head: "社工证", usual: "无", odd: "初级", odds: 2, summarized: true}, {head: "备注", odd: "已退休", odds: 1, summarized: true}, {head: "备注", odd: "已回老家", odds: 1, marked: 1},
+		{head: "备注", odd: "楼长", odds: 2, summarized: true}, {head: "备用电话", odd: "13800000000", odds: 2, summarized: true}, {head: "党员", odd: "是", odds: 2, summarized: true},
+		{head: "维修资金", odd: "未缴", odds: 2, summarized: true}, {head: "退役军人", odd: "是", odds: 2, summarized: true}, {head: "装修日期", odd: "2025-03-01", odds: 2, summarized: true},
+		{head: "本人到场", usual: "是", odd: "否", odds: 5, summarized: true}, {head: "编制", usual: "在编", odd: "借用", odds: 4, summarized: true}, {head: "兵役状况", usual: "未服兵役", odd: "已服兵役", odds: 1, summarized: true},
+		{head: "户籍类型", usual: "本地", odd: "非本地", odds: 2, summarized: true}, {head: "学历", usual: "初中", odd: "本科", odds: 4, summarized: true}, {head: "片区", usual: "东片", odd: "西片", odds: 5},
+		{head: "资格审查", usual: "不合格", odd: "合格", odds: 2, marked: 6},
 	} {
 		got := importers["voters"].readWith(t, votersWith(c.head, c.usual, c.odd, c.odds).csv(t), nil)
 		require.Empty(t, got.Questions, "%+v", c)

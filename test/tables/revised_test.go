@@ -220,14 +220,14 @@ func TestAnUnusedColumnMayTellHomesApart(t *testing.T) {
 		answers   []string
 		entries   int
 	}{
-		"households": {"households", "楼栋,门,房号,户主;1,东,101,陈一;1,东,102,林二;1,西,101,周三;1,西,102,吴四",
-			[]string{"~part:单元:门"}, 4},
-		"floors written once": {"delegates", "楼栋,几楼,房号,姓名;1,一楼,左,陈一;1,,右,林二;1,二楼,左,周三;1,,右,吴四",
-			[]string{"yes", "~part:楼层:几楼"}, 4},
-		"other areas": {"owners", "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,81,林二;1,2,左,82,周三;1,2,右,83,吴四",
-			[]string{"~part:楼层:f"}, 4},
-		"co-owners too": {"owners", "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,80,林二;1,2,左,80,周三;1,2,右,80,吴四;1,2,右,80,郑五",
-			[]string{"part:楼层:f", "yes"}, 4},
+		"households": {who: "households", rows: "楼栋,门,房号,户主;1,东,101,陈一;1,东,102,林二;1,西,101,周三;1,西,102,吴四",
+			answers: []string{"~part:单元:门"}, entries: 4},
+		"floors written once": {who: "delegates", rows: "楼栋,几楼,房号,姓名;1,一楼,左,陈一;1,,右,林二;1,二楼,左,周三;1,,右,吴四",
+			answers: []string{"yes", "~part:楼层:几楼"}, entries: 4},
+		"other areas": {who: "owners", rows: "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,81,林二;1,2,左,82,周三;1,2,右,83,吴四",
+			answers: []string{"~part:楼层:f"}, entries: 4},
+		"co-owners too": {who: "owners", rows: "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,80,林二;1,2,左,80,周三;1,2,右,80,吴四;1,2,右,80,郑五",
+			answers: []string{"part:楼层:f", "yes"}, entries: 4},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -141,7 +141,8 @@ func (s *Server) setMember(w http.ResponseWriter, r *http.Request) {
 	s.With(func(st *State) {
 		i := slices.IndexFunc(st.Members, func(m Member) bool { return m.Account == r.FormValue("account") })
 		if i < 0 {
-			i, st.Members = 0, slices.Insert(st.Members, 0, Member{Account: r.FormValue("account"), Name: r.FormValue("name"), Title: r.FormValue("title"),
+			i = 0
+			st.Members = slices.Insert(st.Members, 0, Member{Account: r.FormValue("account"), Name: r.FormValue("name"), Title: r.FormValue("title"),
 				Phone: r.FormValue("phone"), Departments: strings.Split(r.FormValue("departments"), ";")})
 		}
 		st.Members[i].Closed, st.Members[i].Hidden = r.FormValue("state") == "closed", r.FormValue("state") == "hidden"

@@ -163,7 +163,7 @@ func handle[Body any](s *Server, pattern string, creates bool, answer func(*Stat
 		if faults.Hang {
 			<-r.Context().Done()
 		}
-		if faults.Hang || faults.Lose && creates {
+		if faults.Hang || (faults.Lose && creates) {
 			panic(http.ErrAbortHandler)
 		}
 		w.Header().Set("Content-Type", "application/json")

@@ -67,7 +67,9 @@ func (c admissionCase) correctListedItem() {
 	right := c.matter.Item(c.Filing().Case)
 	var changes []procedure.ListChange
 	for _, item := range c.WorkList().Items() {
-		item.Title, item.Basis, item.ValidUntil = right.Title, right.Basis, right.ValidUntil
+		item.Title = right.Title
+		item.Basis = right.Basis
+		item.ValidUntil = right.ValidUntil
 		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
 	}
 	c.WorkList().Publish(procedure.ListReason("change", c.matter.Title, false), changes)

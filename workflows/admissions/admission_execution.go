@@ -168,7 +168,7 @@ func (c admissionCase) hasMoved(p period) bool {
 
 // isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
 func (c admissionCase) isCutShort(p period) bool {
-	return c.run.revoked || !c.Corrections().IsFollowingChanges() && c.hasMoved(p)
+	return c.run.revoked || (!c.Corrections().IsFollowingChanges() && c.hasMoved(p))
 }
 
 // runPeriod asks each community that has started for its progress report of p. It waits for p's end, unless p is cut short.

@@ -28,7 +28,7 @@ func (c admissionCase) awaitFinalReport(p period) bool {
 // startReport asks a community for its report of the period p, and returns at once.
 func (c admissionCase) startReport(unit string, p period, subject string) {
 	lane := &caserun.UnitLane{Unit: unit}
-	moot := func() bool { return c.run.ended || !c.Corrections().IsFollowingChanges() && c.hasMoved(p) }
+	moot := func() bool { return c.run.ended || (!c.Corrections().IsFollowingChanges() && c.hasMoved(p)) }
 	c.Units().Start(&c.run.lanes, lane, func(k caserun.Case) {
 		answer, _ := k.Units().DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
 			k.Deadlines().DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))

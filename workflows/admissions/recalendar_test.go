@@ -60,11 +60,11 @@ func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 		off, work []string
 		moved     []string
 	}{
-		"all move": {procedure.CalendarNews{Version: "v"}, invented, []string{"2027-01-09"}, []string{
+		"all move": {news: procedure.CalendarNews{Version: "v"}, off: invented, work: []string{"2027-01-09"}, moved: []string{
 			"听取社区意见 2027-01-05 → 2027-01-07", "听取街道意见 2027-01-05 → 2027-01-07", "审批时限 2027-01-19 → 2027-01-20"}},
-		"one moves": {procedure.CalendarNews{Version: "v"}, []string{"2027-01-08"}, nil, []string{"审批时限 2027-01-19 → 2027-01-20"}},
-		"none does": {procedure.CalendarNews{Version: "v"}, nil, nil, nil},
-		"as earlier programs asked": {2027, nil, nil, []string{
+		"one moves": {news: procedure.CalendarNews{Version: "v"}, off: []string{"2027-01-08"}, work: nil, moved: []string{"审批时限 2027-01-19 → 2027-01-20"}},
+		"none does": {news: procedure.CalendarNews{Version: "v"}, off: nil, work: nil, moved: nil},
+		"as earlier programs asked": {news: 2027, off: nil, work: nil, moved: []string{
 			"听取社区意见 2027-01-05 → 2027-01-05", "听取街道意见 2027-01-05 → 2027-01-05", "审批时限 2027-01-19 → 2027-01-19"}},
 	} {
 		t.Run(name, func(t *testing.T) {

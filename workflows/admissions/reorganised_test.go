@@ -17,7 +17,8 @@ func TestAdmission_OfAStreetThatHasJoined(t *testing.T) {
 	enact(c)
 
 	require.Equal(t, procedure.Completed, c.Play(Admission, wt.SampleFiling()).State)
-	lists, notices := wt.All[procedure.Published](c, procedure.ListPublished), wt.All[procedure.Posted](c, procedure.NoticePosted)
+	lists := wt.All[procedure.Published](c, procedure.ListPublished)
+	notices := wt.All[procedure.Posted](c, procedure.NoticePosted)
 	require.Equal(t, []string{"LH", "LH", "LH", "LH"}, []string{lists[0].District, lists[1].District, notices[0].District, notices[1].District})
 }
 

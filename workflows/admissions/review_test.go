@@ -176,9 +176,9 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 		state        procedure.CaseState
 		published    int
 	}{
-		{"withdrawn before publication", "2026-09-10 11:00", wt.Withdrawing(wt.Clerk), procedure.Cancelled, 0},
-		{"withdrawn after publication", "2026-09-12 10:00", wt.Withdrawing(wt.Clerk), procedure.Cancelled, 2},
-		{"terminated", "2026-09-12 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, procedure.Terminated, 2},
+		{name: "withdrawn before publication", moment: "2026-09-10 11:00", cmd: wt.Withdrawing(wt.Clerk), state: procedure.Cancelled},
+		{name: "withdrawn after publication", moment: "2026-09-12 10:00", cmd: wt.Withdrawing(wt.Clerk), state: procedure.Cancelled, published: 2},
+		{name: "terminated", moment: "2026-09-12 10:00", cmd: procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, state: procedure.Terminated, published: 2},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			c := wt.NewParallel(t)

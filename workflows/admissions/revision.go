@@ -18,7 +18,8 @@ func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	}
 	var decision procedure.Answer
 	c.Repeatable(func() {
-		if decision = c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision)); decision != procedure.Object {
+		decision = c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
+		if decision != procedure.Object {
 			c.Decide(revision.Publication)
 		}
 	})

@@ -67,7 +67,11 @@ func newTown(t *testing.T, down time.Duration) *town {
 	require.NoError(t, s.CreateUser(ctx, record.User{ID: "li", Name: "示例-李四"}, "x"))
 	require.NoError(t, s.SavePost(ctx, record.Post{ID: "p", User: "li", Unit: "XW-BG", Role: storetest.Office.Role, RoleName: "准入办", From: "2026-01-01"}))
 	c := notify.DefaultQuietHours()
-	c.Channels, c.URL, c.Form, c.Secret, c.Quiet = []notify.Channel{notify.Webhook}, w.robot.server.URL+"/", notify.Plain, "s", false
+	c.Channels = []notify.Channel{notify.Webhook}
+	c.URL = w.robot.server.URL + "/"
+	c.Form = notify.Plain
+	c.Secret = "s"
+	c.Quiet = false
 	require.NoError(t, s.SaveNotifyChoice(ctx, "li", c))
 	k := storetest.NewScript("XW-ZR-2026-001")
 	k.Task(storetest.Office, 30)

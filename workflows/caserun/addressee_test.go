@@ -14,7 +14,8 @@ import (
 
 // dispatching gives a matter to a community, whose director signs for it or declines.
 func dispatching() (dispatch, sign procedure.Stage) {
-	dispatch, sign = wt.TrialStage("dispatch", wt.OfficeSeat, procedure.Single), wt.TrialStage("sign", procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}, procedure.Single)
+	dispatch = wt.TrialStage("dispatch", wt.OfficeSeat, procedure.Single)
+	sign = wt.TrialStage("sign", procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}, procedure.Single)
 	dispatch.Options = []procedure.Option{
 		{Answer: procedure.Accept, Label: "受理，派给…", Effect: procedure.Forward,
 			To: &procedure.Addressee{Role: procedure.CommunityDirector, Levels: []procedure.Level{procedure.Community}}},

@@ -462,7 +462,7 @@ func (c Case) openTasksInTurn(r *Round) {
 
 // isCancelled reports whether a take-back, a return in a parallel round, a migration or the condition of Until ends the round.
 func (r *Round) isCancelled() bool {
-	return r.undone != nil || r.off || r.replaced || r.moot != nil && r.moot()
+	return r.undone != nil || r.off || r.replaced || (r.moot != nil && r.moot())
 }
 
 // hasEnded reports whether the round takes no more answers, although its tasks may still be open.

@@ -19,11 +19,11 @@ func TestWhatAnAlarmOfAStageDoes(t *testing.T) {
 		want     []string
 		ends     bool
 	}{
-		"a red card for a duty":         {procedure.Duty, false, procedure.RungRed, []string{red}, false},
-		"a red card in an emergency":    {procedure.Duty, true, procedure.RungRed, []string{red, "task.reminded first escalate street"}, false},
-		"a yellow card in an emergency": {procedure.Duty, true, procedure.RungYellow, []string{yellow}, false},
-		"a red card for silence":        {procedure.Noted, true, procedure.RungRed, []string{red, "task.closed first"}, true},
-		"a yellow card before silence":  {procedure.Noted, false, procedure.RungYellow, []string{yellow}, false},
+		"a red card for a duty":         {silence: procedure.Duty, rung: procedure.RungRed, want: []string{red}},
+		"a red card in an emergency":    {silence: procedure.Duty, isUrgent: true, rung: procedure.RungRed, want: []string{red, "task.reminded first escalate street"}},
+		"a yellow card in an emergency": {silence: procedure.Duty, isUrgent: true, rung: procedure.RungYellow, want: []string{yellow}},
+		"a red card for silence":        {silence: procedure.Noted, isUrgent: true, rung: procedure.RungRed, want: []string{red, "task.closed first"}, ends: true},
+		"a yellow card before silence":  {silence: procedure.Noted, rung: procedure.RungYellow, want: []string{yellow}},
 	} {
 		b := newBench(t, november(3, 0))
 		b.addTask("answered").state = taskDone

@@ -202,7 +202,7 @@ func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *proced
 		return nil
 	}
 	community := ""
-	moves := at.Revises() || cmd.Correction != nil && f.filing.Definition != ""
+	moves := at.Revises() || (cmd.Correction != nil && f.filing.Definition != "")
 	if moves && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, f.facts.Communities) {
 		community = facts.Communities[0]
 	}
@@ -212,7 +212,7 @@ func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *proced
 	if a.Part == nil {
 		f.amended = f.seq + 1
 	}
-	filled := a.Filled || (at.Anew || at.Decides) && f.filing.Definition != "" // such a stage of a definition corrects nothing
+	filled := a.Filled || ((at.Anew || at.Decides) && f.filing.Definition != "") // such a stage of a definition corrects nothing
 	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
 		Community: community, Part: a.Part}
 }
@@ -233,7 +233,11 @@ func (c Case) resolvePlan(r activities.PlanRequest, summary string) (activities.
 
 // runPlanActivity completes r with the case's own data, and runs the activity that resolves holders and deadlines.
 func (f *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
-	r.Case, r.District, r.Initiator, r.Communities, r.Now = f.filing.Case, f.filing.District, f.filing.Initiator.Unit, f.facts.Communities, f.now(ctx)
+	r.Case = f.filing.Case
+	r.District = f.filing.District
+	r.Initiator = f.filing.Initiator.Unit
+	r.Communities = f.facts.Communities
+	r.Now = f.now(ctx)
 	r.AsOf = f.asOf
 	return p, readActivity(ctx, summary, coreActivities.Plan, &p, r)
 }

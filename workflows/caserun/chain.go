@@ -156,7 +156,9 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 		switch {
 		case last.answer == procedure.Return:
 			next = slices.IndexFunc(links, func(s ChainLink) bool { return s.hasStage(last.back.returnTo) })
-			straight, returned, left = -1, c.rewrites, c.lane.section.copyPath()
+			straight = -1
+			returned = c.rewrites
+			left = c.lane.section.copyPath()
 			if last.back.mode == procedure.Straight {
 				straight = i
 			}

@@ -53,7 +53,7 @@ func (c Control) CheckpointWhenLong(isHardToRecover, canSave func() bool, save f
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		c := Control{c.inCoroutine(ctx, &Lane{})}
 		isDue := func() bool {
-			return c.isHistoryLong() || isHardToRecover() && !c.player.isPlaying() && ctx.Value(earlierRunKey{}) != nil
+			return c.isHistoryLong() || (isHardToRecover() && !c.player.isPlaying() && ctx.Value(earlierRunKey{}) != nil)
 		}
 		isPossible := func() bool { return c.isAtRest() && canSave() && !c.isAnyLaneWaking(func(*Lane) bool { return true }) }
 		for workflow.Await(ctx, func() bool { return isDue() && isPossible() }) == nil {
@@ -184,7 +184,9 @@ func (s SavedLane) Restore(outer *Lane) *Lane {
 	if s.Lane != outer.name {
 		l = &Lane{name: s.Lane, parent: outer}
 	}
-	l.children, l.chain, l.wait = s.Opened, s.Chain, s.Wait
+	l.children = s.Opened
+	l.chain = s.Chain
+	l.wait = s.Wait
 	return l
 }
 

@@ -84,7 +84,7 @@ func (r *Round) Asking() *flow.Asking {
 		if t.state == taskDone && t.added == "" {
 			asking.Given = append(asking.Given, t.answer)
 		}
-		asking.Signers = asking.Signers || t.isLive() && (t.added != "" || t.owner != nil)
+		asking.Signers = asking.Signers || (t.isLive() && (t.added != "" || t.owner != nil))
 	}
 	return asking
 }

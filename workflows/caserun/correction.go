@@ -246,7 +246,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	if p.answer != nil {
 		stage = stage.AsConfirmationOfDay()
 	}
-	isMoot := func() bool { return p.refused || p.withdrawn || p.answer != nil && !c.tasks[p.Task].isLive() }
+	isMoot := func() bool { return p.refused || p.withdrawn || (p.answer != nil && !c.tasks[p.Task].isLive()) }
 	how := []Option{exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
 		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed)}
 	switch c.Decide(stage, append(how, c.dueWithHeldTasks(p)...)...) {

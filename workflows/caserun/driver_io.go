@@ -19,7 +19,7 @@ var caseSignals = []string{
 // hasSignals reports whether a signal or the workflow's cancellation waits to be received.
 func (d *driver) hasSignals(ctx workflow.Context) bool {
 	waiting := func(name string) bool { return workflow.GetSignalChannel(ctx, name).Len() > 0 }
-	return waiting(procedure.ClockSignal) || slices.ContainsFunc(caseSignals, waiting) || d.root.Err() != nil && !d.cancelled
+	return waiting(procedure.ClockSignal) || slices.ContainsFunc(caseSignals, waiting) || (d.root.Err() != nil && !d.cancelled)
 }
 
 // receiveSignals queues new signals and a cancellation as moves. A clock signal needs no move, since each move carries its time.
@@ -115,7 +115,7 @@ func (d *driver) setTimer(ctx workflow.Context) {
 	first := d.firstTimer()
 	if d.timer != nil {
 		early := first == nil || d.timer.until.Before(first.Until)
-		if early && !d.kase.isIdle() || !early && d.timer.until.Equal(first.Until) {
+		if (early && !d.kase.isIdle()) || (!early && d.timer.until.Equal(first.Until)) {
 			return
 		}
 	}

@@ -49,7 +49,7 @@ const manyLanes = 30
 
 // wantsNewRun reports whether Temporal suggests continue-as-new, or the case needs the longer task timeout that later runs have.
 func (d *driver) wantsNewRun(ctx workflow.Context) bool {
-	return workflow.GetInfo(ctx).GetContinueAsNewSuggested() || d.first && len(d.kase.parked) >= manyLanes
+	return workflow.GetInfo(ctx).GetContinueAsNewSuggested() || (d.first && len(d.kase.parked) >= manyLanes)
 }
 
 // endRun schedules continue-as-new with next: the driver takes no more inputs, and records all events before the next run starts.

@@ -32,7 +32,9 @@ func (c EarlyEnd) SetWithdrawalResult(result string) { c.withdrawal = result }
 // setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
 func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
 	if f.outcome == nil {
-		f.outcome, f.endedBy, f.endCommand = &o, by, command
+		f.outcome = &o
+		f.endedBy = by
+		f.endCommand = command
 	}
 }
 

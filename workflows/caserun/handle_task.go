@@ -172,7 +172,12 @@ func (c Case) takeBack(t *task, cmd procedure.Command) {
 
 // reopenTask clears a task's answer and opens it again. A signer added after it is blocked again.
 func (c Case) reopenTask(t *task, why string, by procedure.Actor, command string) {
-	t.state, t.answer, t.returnTo, t.mode, t.to, t.also = taskOpen, procedure.NoAnswer, "", "", nil, nil
+	t.state = taskOpen
+	t.answer = procedure.NoAnswer
+	t.returnTo = ""
+	t.mode = ""
+	t.to = nil
+	t.also = nil
 	c.emit(c.ctx, procedure.TaskReopened, by, command, procedure.Tasked{Task: t.id, Text: why})
 	for _, o := range t.round.tasks {
 		if o.parent == t && o.added == addedAfter && o.state == taskOpen {
@@ -213,7 +218,11 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	if t.happened == nil || t.isLate(t.happened.Time()) {
 		c.noteMissedDeadline(c.ctx, t)
 	}
-	t.state, t.answer, t.actor, t.returnTo, t.mode = taskDone, cmd.Answer, cmd.Actor, cmd.ReturnTo, cmd.Mode
+	t.state = taskDone
+	t.answer = cmd.Answer
+	t.actor = cmd.Actor
+	t.returnTo = cmd.ReturnTo
+	t.mode = cmd.Mode
 	c.noteFiling(t, cmd)
 	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {
 		t.to = asAssignee(*cmd.Target)

@@ -44,7 +44,7 @@ func (l *Lane) rejoin(children []*Lane) {
 	}
 	for _, child := range children {
 		child.ended = true
-		if child.past.IsZero() || !l.past.IsZero() && child.past.After(l.past) {
+		if child.past.IsZero() || (!l.past.IsZero() && child.past.After(l.past)) {
 			l.past = child.past
 		}
 	}

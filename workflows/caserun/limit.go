@@ -72,7 +72,7 @@ func (f *caseState) isAfterLimit(d calendar.Deadline) bool {
 
 // findLimitation returns the limitation of a period that does not end before the limit, or else nil. own is nil for no period.
 func (c Case) findLimitation(own *calendar.Deadline, basis procedure.Basis) *limitation {
-	if !c.hasRunningLimit() || own != nil && own.Due.Before(c.limit.deadline.Due) {
+	if !c.hasRunningLimit() || (own != nil && own.Due.Before(c.limit.deadline.Due)) {
 		return nil
 	}
 	if !c.UsesNewPath(gate.DueWithinLimit.At(c.seq)) {

@@ -86,7 +86,9 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 	if err != nil {
 		return nil
 	}
-	child.Ends, child.Segment, child.After = s.Ends, s.Segment, s.After
+	child.Ends = s.Ends
+	child.Segment = s.Segment
+	child.After = s.After
 	if child.Case == "" {
 		c.emit(ctx, procedure.ChildRefused, s.By, "", child)
 		return child

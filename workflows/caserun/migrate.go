@@ -57,7 +57,9 @@ func (c Control) Position() flow.Position {
 func (c Control) Migrate(cmd procedure.Command, def procedure.Procedure, isUrgent bool, adopt func(*procedure.Migrated)) {
 	to := cmd.Migrating
 	c.def, c.facts.Urgent = def, isUrgent
-	c.def.Kind, c.filing.Version, c.filing.Definition = c.filing.Kind, to.To, to.Definition
+	c.def.Kind = c.filing.Kind
+	c.filing.Version = to.To
+	c.filing.Definition = to.Definition
 	c.amended = c.seq + 1 // a form that was checked under the old version is refused
 	event := procedure.Migrated{From: to.From, To: to.To, Definition: to.Definition, Confirmed: to.Confirmed, Standard: to.Standard}
 	if to.Standard != nil {

@@ -102,7 +102,7 @@ func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedur
 		return nil
 	}
 	due, wasLate := t.round.clock.missed[t.holder]
-	if t.own == nil && (wasLate && due.Equal(t.round.clock.deadline.Due) || !f.usesOwnDeadlines(ctx)) {
+	if t.own == nil && ((wasLate && due.Equal(t.round.clock.deadline.Due)) || !f.usesOwnDeadlines(ctx)) {
 		return nil
 	}
 	t.own = &ownDeadline{due: due}
@@ -134,7 +134,9 @@ func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure
 	p.Due, p.Day, _ = t.round.clock.due()
 	switch {
 	case !t.round.isOverdue(f.now(ctx)):
-		t.own, t.round.clock.missed, t.round.clock.missedBy = nil, nil, nil
+		t.own = nil
+		t.round.clock.missed = nil
+		t.round.clock.missedBy = nil
 	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause does not use up the holder's time
 		return *f.startHolderDeadline(ctx, t)
 	case t.own != nil:
@@ -191,7 +193,8 @@ func (c Case) fireOwnAlarm(t *task) {
 	req := r.clock.reminds
 	req.Reckon = &activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
 	plan, _ := c.resolvePlan(req, r.label+"：上报")
-	if i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate }); i >= 0 {
+	i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate })
+	if i >= 0 {
 		own.alarm = &plan.Alarms[i]
 	}
 }

@@ -38,14 +38,14 @@ func TestAnAnswerIsJudgedByWhenItWasAccepted(t *testing.T) {
 		accepted        time.Time
 		isLate, wasLate bool // now and in earlier releases
 	}{
-		"accepted late":             {nothing, november(3, 0), true, true},
-		"accepted in time":          {nothing, november(2, 23), false, true},
-		"accepted at no known time": {nothing, time.Time{}, true, true},
-		"within its own deadline":   {func(b *bench) { b.task.own = ownUntil(3) }, time.Time{}, false, false},
-		"silence is postponed":      {pending(procedure.Noted, procedure.RungRed, november(4, 0)), now, false, true},
-		"silence counts now":        {pending(procedure.Noted, procedure.RungRed, now), now, true, true},
-		"only an escalation waits":  {pending(procedure.Noted, procedure.RungEscalate, november(4, 0)), now, true, true},
-		"a duty":                    {pending(procedure.Duty, procedure.RungRed, november(4, 0)), now, true, true},
+		"accepted late":             {change: nothing, accepted: november(3, 0), isLate: true, wasLate: true},
+		"accepted in time":          {change: nothing, accepted: november(2, 23), isLate: false, wasLate: true},
+		"accepted at no known time": {change: nothing, accepted: time.Time{}, isLate: true, wasLate: true},
+		"within its own deadline":   {change: func(b *bench) { b.task.own = ownUntil(3) }, accepted: time.Time{}, isLate: false, wasLate: false},
+		"silence is postponed":      {change: pending(procedure.Noted, procedure.RungRed, november(4, 0)), accepted: now, isLate: false, wasLate: true},
+		"silence counts now":        {change: pending(procedure.Noted, procedure.RungRed, now), accepted: now, isLate: true, wasLate: true},
+		"only an escalation waits":  {change: pending(procedure.Noted, procedure.RungEscalate, november(4, 0)), accepted: now, isLate: true, wasLate: true},
+		"a duty":                    {change: pending(procedure.Duty, procedure.RungRed, november(4, 0)), accepted: now, isLate: true, wasLate: true},
 	} {
 		b := newBench(t, now)
 		c.change(b)
@@ -100,16 +100,16 @@ func TestATaskThatArrivesLateIsDueAtTheEndOfThatDay(t *testing.T) {
 		day      string // empty: the deadline of the stage applies
 		hasAlarm bool
 	}{
-		"a new holder":             {func(*bench) {}, "2026-11-05", true},
-		"the stage is not overdue": {func(b *bench) { b.k.deadline.Due = november(6, 0) }, "", false},
-		"silence ends the stage":   {func(b *bench) { b.r.stage.Silence = procedure.Noted }, "", false},
-		"an earlier release":       {func(b *bench) { b.setGates(false) }, "", false},
-		"its own deadline was another's": {func(b *bench) {
+		"a new holder":             {change: func(*bench) {}, day: "2026-11-05", hasAlarm: true},
+		"the stage is not overdue": {change: func(b *bench) { b.k.deadline.Due = november(6, 0) }, day: "", hasAlarm: false},
+		"silence ends the stage":   {change: func(b *bench) { b.r.stage.Silence = procedure.Noted }, day: "", hasAlarm: false},
+		"an earlier release":       {change: func(b *bench) { b.setGates(false) }, day: "", hasAlarm: false},
+		"its own deadline was another's": {change: func(b *bench) {
 			b.task.own = ownUntil(3)
 			missed(november(3, 0))(b)
-		}, "2026-11-02", false},
-		"the holder missed the stage's": {missed(november(3, 0)), "", false},
-		"the holder missed an own one":  {missed(november(4, 0)), "2026-11-03", false},
+		}, day: "2026-11-02", hasAlarm: false},
+		"the holder missed the stage's": {change: missed(november(3, 0)), day: "", hasAlarm: false},
+		"the holder missed an own one":  {change: missed(november(4, 0)), day: "2026-11-03", hasAlarm: false},
 	} {
 		b := newBench(t, november(5, 9))
 		b.task.unmanned = true

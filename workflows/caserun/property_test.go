@@ -18,7 +18,8 @@ import (
 // everything is a chain of every way of signing on one running clock, with another chain and a single stage beside it.
 func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 	c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, caserun.Facts{Title: "试办", Communities: wt.Communities})
-	hearS, hearC := wt.TrialStage("hear-s", streetSeat, procedure.Collect), wt.TrialStage("hear-c", communitySeat, procedure.Collect)
+	hearS := wt.TrialStage("hear-s", streetSeat, procedure.Collect)
+	hearC := wt.TrialStage("hear-c", communitySeat, procedure.Collect)
 	hearS.Silence, hearC.Silence = procedure.Noted, procedure.Noted
 	b, last := stageB, stageC
 	b.Clock, last.Clock = "whole", "whole"

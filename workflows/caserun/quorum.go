@@ -56,7 +56,7 @@ func (r *Round) isResultCertain() bool {
 func (r *Round) concludeCount() {
 	v := r.countVotes()
 	switch {
-	case r.answer == procedure.Return || r.isCancelled() && !r.isResultCertain():
+	case r.answer == procedure.Return || (r.isCancelled() && !r.isResultCertain()):
 		return
 	case v.hasEnoughYesVotes():
 		r.answer = r.tasks[slices.IndexFunc(r.tasks, func(t *task) bool {

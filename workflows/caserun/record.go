@@ -15,7 +15,7 @@ import (
 func (f *caseState) flush(ctx workflow.Context) {
 	f.player.noteProgress()
 	j := f.journal()
-	carried := f.carriers > 0 || j != nil && j.senders > 0
+	carried := f.carriers > 0 || (j != nil && j.senders > 0)
 	switch {
 	case carried && len(f.pending) <= batchSize, f.safe >= f.seq:
 	case j != nil:

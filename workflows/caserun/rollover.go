@@ -27,7 +27,7 @@ func (c Case) isHistoryLong() bool {
 // ShouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
 // only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
 func (c Execution) ShouldContinueAsNew(lanes *UnitLanes) bool {
-	long := c.isHistoryLong() || !c.player.isPlaying() && len(c.seen) > manyCommands
+	long := c.isHistoryLong() || (!c.player.isPlaying() && len(c.seen) > manyCommands)
 	watched := slices.ContainsFunc(c.clocks, func(k *Clock) bool { return k.watched && !k.stopped })
 	busy := slices.ContainsFunc(c.liveTasks(), func(t *task) bool {
 		return !slices.ContainsFunc(lanes.All, func(r *UnitLane) bool { return r.round == t.round })
@@ -39,7 +39,7 @@ func (c Execution) ShouldContinueAsNew(lanes *UnitLanes) bool {
 // rounds of lanes still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
 func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcome, error) {
 	idle := func() bool {
-		return c.handlersFinished() && (c.IsOver() || c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds))
+		return c.handlersFinished() && (c.IsOver() || (c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds)))
 	}
 	for !c.IsOver() {
 		c.markBusy(c.lane)
@@ -102,11 +102,17 @@ func (f *caseState) recentReceipts() map[string]procedure.Receipt {
 
 // restoreCommon restores the state that saveCommon returned, and marks the case as approved and executing.
 func (f *caseState) restoreCommon(r procedure.Resume) {
-	f.seq, f.recorded, f.safe = r.Seq, r.Seq, r.Seq
+	f.seq = r.Seq
+	f.recorded = r.Seq
+	f.safe = r.Seq
 	f.corrections = r.Corrections
 	f.executing, f.complaints = r.Executing, r.Complaints
-	f.state, f.approved, f.published = procedure.Executing, true, r.Published
-	f.rounds, f.seen, f.suspended = r.Rounds, r.Seen, r.Suspended
+	f.state = procedure.Executing
+	f.approved = true
+	f.published = r.Published
+	f.rounds = r.Rounds
+	f.seen = r.Seen
+	f.suspended = r.Suspended
 	f.sent = workflow.DeterministicKeys(r.Seen)
 	slices.SortStableFunc(f.sent, func(a, b string) int { return cmp.Compare(r.Seen[a].Seq, r.Seen[b].Seq) })
 	for _, unread := range r.Copies {

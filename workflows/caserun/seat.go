@@ -82,7 +82,7 @@ func (c Case) openSeatTask(r *Round, s assignment, command string) {
 		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
 	}
 	c.openTask(c.ctx, t, procedure.SystemEngine, command)
-	if s.Vacant || s.Recused != nil && s.Recused.To == nil {
+	if s.Vacant || (s.Recused != nil && s.Recused.To == nil) {
 		c.markUnmanned(t, s.Recused, "")
 	}
 }
@@ -140,7 +140,7 @@ func (c Case) reseat(cmd procedure.Command) {
 	switch s := cmd.Seats[0]; {
 	case s.Recused != nil && s.Recused.To != nil:
 		to := *s.Recused.To
-		if back := to == t.post || t.owner != nil && to == *t.owner; !back && t.parent == nil {
+		if back := to == t.post || (t.owner != nil && to == *t.owner); !back && t.parent == nil {
 			t.post = to
 		}
 		t.owner, t.recused = nil, s.Recused

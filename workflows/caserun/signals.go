@@ -17,7 +17,7 @@ type inbox struct {
 
 // openInbox returns the receiver of the signals with this name, which come from Temporal or, in a played case, from its moves.
 func openInbox(ctx workflow.Context, name string) *inbox {
-	return &inbox{name, workflow.GetSignalChannel(ctx, name), playerOf(ctx)}
+	return &inbox{name: name, channel: workflow.GetSignalChannel(ctx, name), player: playerOf(ctx)}
 }
 
 // OnSignal calls handle with the payload of each signal of that name. It returns at once, and handle must not block.
@@ -77,7 +77,7 @@ func sendSignal(ctx workflow.Context, number, name string, payload any) workflow
 	}
 	future, sent := workflow.NewFuture(ctx)
 	call := &Call{
-		Args: []any{Outgoing{number, name, payload}},
+		Args: []any{Outgoing{To: number, Name: name, Payload: payload}},
 		run:  func(ctx workflow.Context, _ any) error { return send(ctx).Get(ctx, nil) },
 	}
 	workflow.Go(ctx, func(ctx workflow.Context) { sent.Set(nil, p.makeCall(ctx, call, nil)) })

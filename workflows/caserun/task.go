@@ -100,7 +100,10 @@ func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, 
 		}
 	}
 	if own := f.startHolderDeadline(ctx, t); own != nil {
-		e.Due, e.Day, e.Provisional, e.Overdue = own.Due, own.Day, false, own.Overdue
+		e.Due = own.Due
+		e.Day = own.Day
+		e.Provisional = false
+		e.Overdue = own.Overdue
 	}
 	f.emit(ctx, procedure.TaskOpened, by, command, e)
 	f.addTask(t)
@@ -122,7 +125,9 @@ func (c Case) dropTask(ctx workflow.Context, t *task, cause procedure.DropCause,
 
 // close marks a task as closed without an answer, and returns the payload of that event.
 func (t *task) close(cause procedure.DropCause, why string) procedure.Dropped {
-	t.state, t.cause, t.shut = taskClosed, cause, why
+	t.state = taskClosed
+	t.cause = cause
+	t.shut = why
 	return procedure.Dropped{Task: t.id, Cause: cause, Why: why}
 }
 
@@ -191,7 +196,7 @@ func (r *Round) conclude() {
 		if t.state != taskDone && t.state != taskSilent {
 			continue
 		}
-		if t.added == addedBefore || t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect {
+		if t.added == addedBefore || (t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect) {
 			continue // advice
 		}
 		count[t.answer]++

@@ -3,7 +3,7 @@ package caserun
 // Watch calls late when a clock of the case runs out before it is stopped, for example to notify a supervisor (督办) or to end the
 // case. It returns at once; late runs on its own lane, outside any chain. Pauses and extensions move the timer.
 func (c Deadlines) Watch(k *Clock, late func(Case)) {
-	if k == nil || k.watched && c.Corrections().IsCatchingUp() {
+	if k == nil || (k.watched && c.Corrections().IsCatchingUp()) {
 		return
 	}
 	k.watched = true

@@ -36,7 +36,7 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	if was.TooFewCandidates && !is.TooFewCandidates {
 		c.candidates.completions++
 	}
-	if c.candidates.published && (is.TooFewCandidates && !was.TooFewCandidates || is.Crowded && !was.Crowded) {
+	if c.candidates.published && ((is.TooFewCandidates && !was.TooFewCandidates) || (is.Crowded && !was.Crowded)) {
 		work = append(work, func(k caserun.Case) { c.onLane(k).repairFinalList() })
 	}
 	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {

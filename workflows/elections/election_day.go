@@ -154,10 +154,12 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
 		return c.decideByPlan(election.Proxies, caserun.Until(moved))
 	}
-	poll, begun, ended := c.matter.Day.Start(), false, false
+	poll := c.matter.Day.Start()
+	begun := false
+	ended := false
 	c.Together(
 		func(k caserun.Case) {
-			answer = c.onLane(k).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || begun && c.matter.Proxies == 0 }))
+			answer = c.onLane(k).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || (begun && c.matter.Proxies == 0) }))
 			ended = true
 		},
 		func(k caserun.Case) { begun = !k.WaitUntil(&poll, "投票日", func() bool { return ended }) })

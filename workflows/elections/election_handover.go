@@ -65,7 +65,8 @@ func (c electionCase) lastBallotDay() time.Time {
 
 // creationDay returns the start of the day on which the new committee came to exist: the last on which a station voted.
 func (c electionCase) creationDay() time.Time {
-	if last := c.lastVotingDay().Start(); last.After(c.lastBallotDay()) && c.UsesNewPath(gate.HandoverDueFromLastStation) {
+	last := c.lastVotingDay().Start()
+	if last.After(c.lastBallotDay()) && c.UsesNewPath(gate.HandoverDueFromLastStation) {
 		return last
 	}
 	return c.lastBallotDay()

@@ -31,12 +31,12 @@ func TestOrder(t *testing.T) {
 		more        []wt.Scene
 		opened, why string
 	}{
-		"reminded of it":             {election.OrderReminds, nil, "2026-10-28 10:00", still},
-		"the order does not matter":  {election.AnyOrder, nil, "2026-10-28 10:00", ""},
-		"waits until it has elected": {election.OrderWaits, []wt.Scene{done}, "2026-10-30 09:00", ""},
-		"waits until it is given up": {election.OrderWaits, []wt.Scene{dropped}, "2026-10-30 09:00", "社区党组织换届 XW-DZ-2026-003 没有选出：街道党工委认为暂不换届"},
-		"nobody is left to tell":     {election.OrderWaits, []wt.Scene{orphaned}, "2026-10-30 09:00", ""},
-		"but not beyond the law":     {election.OrderWaits, nil, "2026-11-01 00:00", still},
+		"reminded of it":             {order: election.OrderReminds, more: nil, opened: "2026-10-28 10:00", why: still},
+		"the order does not matter":  {order: election.AnyOrder, more: nil, opened: "2026-10-28 10:00", why: ""},
+		"waits until it has elected": {order: election.OrderWaits, more: []wt.Scene{done}, opened: "2026-10-30 09:00", why: ""},
+		"waits until it is given up": {order: election.OrderWaits, more: []wt.Scene{dropped}, opened: "2026-10-30 09:00", why: "社区党组织换届 XW-DZ-2026-003 没有选出：街道党工委认为暂不换届"},
+		"nobody is left to tell":     {order: election.OrderWaits, more: []wt.Scene{orphaned}, opened: "2026-10-30 09:00", why: ""},
+		"but not beyond the law":     {order: election.OrderWaits, more: nil, opened: "2026-11-01 00:00", why: still},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -50,7 +50,8 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 // markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17), and removes the mark if the
 // day has been moved back.
 func (c electionCase) markRollIfOutdated() {
-	if made := c.roll.madeFor; !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
+	made := c.roll.madeFor
+	if !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
 		c.roll.outdated = true
 	} else if c.roll.outdated && c.UsesNewPath(gate.RollHoldsAgain) {
 		c.roll.outdated = false

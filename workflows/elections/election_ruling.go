@@ -79,7 +79,8 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	})
 	for !c.IsOver() {
 		var by procedure.Actor
-		stage, answer := level.Decide, c.decideAndPost(level.Decide, due(), caserun.About(subject), caserun.AnsweredBy(&by))
+		stage := level.Decide
+		answer := c.decideAndPost(level.Decide, due(), caserun.About(subject), caserun.AnsweredBy(&by))
 		if answer == election.Recount {
 			c.orderRecount(by)
 			stage, answer = level.Recount, c.decideAndPost(level.Recount, due(), caserun.About(recountAdvice))
@@ -148,7 +149,8 @@ func (c rulingCase) carryOutAnnulment() string {
 		if c.Decide(ruling.Repeat, caserun.About(why), caserun.AnsweredBy(&by)) != procedure.Submit {
 			return c.matter.Finding() + "；重新选举另行发起"
 		}
-		kind, form := election.Kind, map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
+		kind := election.Kind
+		form := map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
 		if c.matter.Partial {
 			kind, form["since"] = committee.ByElection, c.Today()
 		} else {

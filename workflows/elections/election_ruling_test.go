@@ -54,7 +54,8 @@ func rulingScripts() []wt.Script {
 		wt.Says("2026-09-08 10:00", "reply", procedure.Object, wt.Street("XW-01")),
 	}
 	voided := wt.Passes("2026-09-24 10:00")
-	voided.Signal, voided.News = procedure.FamilySignal, procedure.FamilyNews{Case: "XW-WX-2026-001", Outcome: procedure.Outcome{Asks: election.Annul}}
+	voided.Signal = procedure.FamilySignal
+	voided.News = procedure.FamilyNews{Case: "XW-WX-2026-001", Outcome: procedure.Outcome{Asks: election.Annul}}
 	return []wt.Script{refusedOnce, moved,
 		{Name: "election-annulled", Start: "2026-09-23 09:00", Filing: electionFiling(func(*election.Form) {}), State: election.VoidState, Street: "XW-02", Scenes: []wt.Scene{voided}},
 		play("-dropped", electing.Annulment, procedure.Rejected, facts(true, ""), wt.Says("2026-11-25 10:00", "annul_district", procedure.Abandon, government)),

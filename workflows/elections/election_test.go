@@ -57,7 +57,10 @@ func movesDay(moment string, by procedure.Actor) wt.Scene {
 }
 
 func programmeFiling(form programme.Form) procedure.Filing {
-	form.Communities, form.Term, form.Day, form.Chooser = []string{"0201", "0202"}, 7, wt.Date("2026-11-22"), election.Representatives
+	form.Communities = []string{"0201", "0202"}
+	form.Term = 7
+	form.Day = wt.Date("2026-11-22")
+	form.Chooser = election.Representatives
 	facts, err := json.Marshal(programme.Facts{Title: "望潮街道 2026 年居民委员会换届工作", Form: form})
 	if err != nil {
 		panic(err)
@@ -251,7 +254,7 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 		facts.Repeat = &election.Repeat{From: from, RollFor: facts.Day}
 		s.Filing.Facts = wt.Marshalled(facts)
 		s.Scenes = slices.DeleteFunc(s.Scenes, func(c wt.Scene) bool { // objections are answered only for a new roll
-			return c.At < want.first || c.At == "2026-11-03 09:00" && from != electing.FromCommittee
+			return c.At < want.first || (c.At == "2026-11-03 09:00" && from != electing.FromCommittee)
 		})
 		if from == electing.FromCommittee {
 			s.Scenes = append(s.Scenes, wt.Refused("case.sealed", wt.Does("2026-11-01 10:00", "", wt.Withdrawing(wt.Street("XW-02")))))

@@ -25,7 +25,7 @@ func describeAfterCount(j count.Judged) string {
 		return "公布结果，另定日期重新投票"
 	case j.Next == rules.NextRevote || j.Next == rules.NextSecond:
 		return "公布结果，选举委员会定下再次投票的日期"
-	case j.State != rules.ElectionValid || j.Recall && j.Filled == 0:
+	case j.State != rules.ElectionValid || (j.Recall && j.Filled == 0):
 		return "公布结果"
 	case j.Unvetted > 0:
 		return "公布结果，街道审查另选当选的人，然后备案"

@@ -29,7 +29,8 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 		return j
 	}
 	after := p.Events[counts[next]+1:]
-	if end := slices.IndexFunc(after, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }); end >= 0 {
+	end := slices.IndexFunc(after, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted })
+	if end >= 0 {
 		after = after[:end]
 	}
 	if record.FirstPayload(after, procedure.StageEntered, func(s procedure.Entered) bool { return s.Stage == "write_in_vetting" }) != nil {
@@ -53,7 +54,8 @@ func (p *simulation) countAndWitnessTasks(events []procedure.Event) (tasks []pro
 		if e.Type != procedure.TaskOpened {
 			continue
 		}
-		if o := decodePayload[procedure.Opened](p.timeline, e); o.Added == "" && (o.Stage == "count" || o.Stage == "witness") {
+		o := decodePayload[procedure.Opened](p.timeline, e)
+		if o.Added == "" && (o.Stage == "count" || o.Stage == "witness") {
 			tasks = append(tasks, o)
 		}
 	}

@@ -17,7 +17,8 @@ import (
 // deadlines. A bad replay is ErrDiffers.
 func EffectsOf(ctx context.Context, c Case, now time.Time, commands []procedure.Command) (effects procedure.Effects, err error) {
 	p := newSimulation(ctx, c, now)
-	if broken := p.runWorkflow(func(ctx workflow.Context) { effects, err = p.findEffects(ctx, commands) }); broken != nil {
+	broken := p.runWorkflow(func(ctx workflow.Context) { effects, err = p.findEffects(ctx, commands) })
+	if broken != nil {
 		return effects, fmt.Errorf("effects of a correction of %s: %w", c.Filing.Case, broken)
 	}
 	return effects, cmp.Or(err, p.timeline.err)
@@ -28,7 +29,9 @@ func (p *simulation) findEffects(ctx workflow.Context, commands []procedure.Comm
 	if err := p.replayPast(ctx); err != nil {
 		return effects, err
 	}
-	open, clocks, since := p.timeline.openTasks(), p.timeline.runningClocks(), len(p.timeline.spans)
+	open := p.timeline.openTasks()
+	clocks := p.timeline.runningClocks()
+	since := len(p.timeline.spans)
 	for _, c := range commands {
 		if err := p.sendCommand(ctx, c); err != nil {
 			return effects, err

@@ -151,7 +151,8 @@ func (p *simulation) result() procedure.Forecast {
 	case o.State != procedure.Lapsed: // the result follows from the assumed answers, so it is not shown
 		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"办结。"
 	default:
-		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"结束："+procedure.FullStop(o.Result)
+		f.End = p.timeline.ended.String()
+		f.Sentence = p.timeline.ended.Seen(p.now) + "结束：" + procedure.FullStop(o.Result)
 	}
 	return f
 }

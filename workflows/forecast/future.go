@@ -84,7 +84,7 @@ func (p *simulation) horizon() (time.Time, string) {
 func (p *simulation) answerTime(t *task) time.Time {
 	var day calendar.Date
 	for _, a := range p.assumed {
-		if a.Step == t.step && (a.Unit == t.seat.Unit || a.Unit == "" && day.IsZero()) {
+		if a.Step == t.step && (a.Unit == t.seat.Unit || (a.Unit == "" && day.IsZero())) {
 			day = a.Day
 		}
 	}

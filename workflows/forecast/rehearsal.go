@@ -145,7 +145,8 @@ func (r *rehearsal) run(ctx workflow.Context) {
 		at := now.AddDate(idleYears, 0, 0)
 		var next *task
 		for _, t := range r.timeline.openTasks() {
-			if step := r.asked[t.Stage]; step != nil && step.Answer != procedure.Silent && r.plannedAnswerTime(t).Before(at) {
+			step := r.asked[t.Stage]
+			if step != nil && step.Answer != procedure.Silent && r.plannedAnswerTime(t).Before(at) {
 				at, next = r.plannedAnswerTime(t), t
 			}
 		}
@@ -186,7 +187,8 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 		}
 	}
 	r.dismissObjections(ctx, c)
-	if s := r.def.Stage(step.Line); r.def.Public && s != nil && s.Corrects && step.Answer != procedure.Return && s.Answer(step.Answer).Resident != "" {
+	s := r.def.Stage(step.Line)
+	if r.def.Public && s != nil && s.Corrects && step.Answer != procedure.Return && s.Answer(step.Answer).Resident != "" {
 		c.Actor = r.Filing.Initiator
 	}
 	if step.Form != nil {
@@ -205,7 +207,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 			ofStage[decodePayload[procedure.Entered](d, e).Title] = true
 		}
 		clocked := e.Type == procedure.ClockStarted || e.Type == procedure.ClockStopped
-		if clocked && ofStage[decodePayload[procedure.Clocked](d, e).Title] ||
+		if (clocked && ofStage[decodePayload[procedure.Clocked](d, e).Title]) ||
 			slices.Contains([]procedure.EventType{procedure.StageEntered, procedure.StageLeft, procedure.WaitClosed, procedure.TaskRedated}, e.Type) {
 			continue
 		}

@@ -21,7 +21,7 @@ func (p *simulation) applyRecordedHolders(r activities.PlanRequest, plan activit
 		if e.Type != procedure.TaskOpened || e.Command != "" || json.Unmarshal(e.Data, &o) != nil || o.Stage != r.Stage || o.Round != r.Round {
 			continue
 		}
-		if o.Holder.Unit == r.Target || o.Recused != nil && o.Recused.From.Unit == r.Target { // it was asked before its merge
+		if o.Holder.Unit == r.Target || (o.Recused != nil && o.Recused.From.Unit == r.Target) { // it was asked before its merge
 			plan.Merged = false
 		}
 		if r.Seat.Where == procedure.AtCommunities && o.Recused == nil && o.Added == "" && !slices.ContainsFunc(plan.Holders, o.Holder.IsSame) {

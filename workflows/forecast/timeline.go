@@ -105,7 +105,7 @@ func (d *timeline) updateTask(t *task, e procedure.Event) {
 	case procedure.TaskMoved:
 		m := decodePayload[procedure.Moved](d, e)
 		t.Holder, t.to = m.Holder, time.Time{}
-		t.helper = m.How == procedure.ActDelegate || t.helper && m.How == procedure.ActTransfer
+		t.helper = m.How == procedure.ActDelegate || (t.helper && m.How == procedure.ActTransfer)
 	case procedure.TaskBlocked, procedure.TaskUnblocked:
 		t.blocked = e.Type == procedure.TaskBlocked
 	case procedure.TaskRedated:
@@ -160,7 +160,7 @@ func (d *timeline) steps() []procedure.ForecastStep {
 		if s.of == nil || s.of.silent {
 			to = to.Add(-time.Second) // what ends at midnight has not taken the next day
 		}
-		if s.of != nil && s.of.unused || !s.to.IsZero() && to.Before(s.from) {
+		if (s.of != nil && s.of.unused) || (!s.to.IsZero() && to.Before(s.from)) {
 			continue
 		}
 		i := slices.IndexFunc(steps, func(o procedure.ForecastStep) bool { return o.Step == s.step })

@@ -138,7 +138,8 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "RestoreLaterBallots":
 		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "set_aside" }) == nil, nil
 	case "MoveElections":
-		if o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" }); o != nil {
+		o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" })
+		if o != nil {
 			return []string{o.Subject}, nil
 		}
 	case "OpenCase":
@@ -171,7 +172,8 @@ func (p *simulation) openChild(key string) procedure.Child {
 // nextCount returns the election's next count from the event log, or else notes an assumption and returns a valid, final count.
 func (p *simulation) nextCount(o count.Opening) count.Judged {
 	earlier := p.timeline.counts
-	if c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 }); c != nil {
+	c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 })
+	if c != nil {
 		return count.Judged{Counted: *c}
 	}
 	p.noteAssumption("投票有效，一次得出结果")

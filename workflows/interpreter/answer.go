@@ -41,7 +41,7 @@ func (c flowCase) recomputeClocks(before, after flow.Values) {
 	for _, def := range c.flow.Clocks {
 		k, period := c.RunningClock(def.Name), after.Period(def.Within).Length()
 		until := after.Get(def.Until)
-		if k == nil || period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is {
+		if k == nil || (period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is) {
 			continue
 		}
 		c.Deadlines().RedateFrom(k, "更正", k.Started(), calendar.Within(period))

@@ -10,7 +10,10 @@ import (
 // blocks until the call is delivered, the post skips the call, or the case or lane ends.
 func (c flowCase) callSystem(line flow.Line) {
 	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
-	request.Case, request.Kind, request.District, request.Round = c.Filing().Case, c.Filing().Kind, c.Filing().District, c.NextRound(line.Name)
+	request.Case = c.Filing().Case
+	request.Kind = c.Filing().Kind
+	request.District = c.Filing().District
+	request.Round = c.NextRound(line.Name)
 	reached := c.Now()
 	for !c.IsOver() && !c.isLaneCancelled() {
 		request.Persistent = false

@@ -27,7 +27,9 @@ func (c flowCase) followUpdate(before flow.Values) {
 		if f.Walk.IsOver(f.list) {
 			continue
 		}
-		line, was, is := f.line(), f.values(), c.formValues().With(f.Walk.Known...)
+		line := f.line()
+		was := f.values()
+		is := c.formValues().With(f.Walk.Known...)
 		switch {
 		case line.Wait != nil && f.lane.IsWaiting() && is.Get(line.Wait.Until).Is != was.Get(line.Wait.Until).Is:
 			f.form, f.waitMoved = c.formValues(), true

@@ -42,7 +42,7 @@ func (c flowCase) hasTooManyLanesToRecover() bool { return len(c.frames.active) 
 func (c flowCase) canSave() bool {
 	for _, f := range c.frames.active {
 		line := f.line()
-		savable := line.Ask != nil && f.round != nil || line.Wait != nil || line.Every != nil || line.Each != nil || len(line.Side) > 0
+		savable := (line.Ask != nil && f.round != nil) || line.Wait != nil || line.Every != nil || line.Each != nil || len(line.Side) > 0
 		if !savable || f.rewound != nil {
 			return false
 		}

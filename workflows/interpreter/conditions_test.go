@@ -215,7 +215,8 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 	ends := func(moment, key string, state procedure.CaseState) wt.Scene {
 		return wt.Scene{At: moment, Signal: procedure.FamilySignal, Acts: wt.Passes("").Acts, News: procedure.FamilyNews{Case: "XW-" + key, Outcome: procedure.Outcome{State: state}}}
 	}
-	retry, giveUp := wt.Says("2026-09-10 10:00", failed, flow.Retry, colleague), wt.Says("2026-09-10 10:00", failed, flow.GiveUp, colleague)
+	retry := wt.Says("2026-09-10 10:00", failed, flow.Retry, colleague)
+	giveUp := wt.Says("2026-09-10 10:00", failed, flow.GiveUp, colleague)
 	for name, c := range map[string]struct {
 		bars   string
 		older  []string

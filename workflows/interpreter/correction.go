@@ -120,7 +120,9 @@ func (c flowCase) walk(f *frame) flow.Walk {
 			return w
 		}
 		*f.Track = *f.rewound
-		f.rewound, f.last, f.learnt = nil, answeredStep{}, nil
+		f.rewound = nil
+		f.last = answeredStep{}
+		f.learnt = nil
 	}
 }
 

@@ -126,7 +126,7 @@ type answeredStep struct {
 // returns the position. A frame that was restored from a checkpoint resumes its current line.
 func (c flowCase) walkLines(f *frame) flow.Walk {
 	var again []caserun.Option
-	for f.restored || !f.Walk.IsOver(f.list) && !c.IsOver() && !c.isLaneCancelled() {
+	for f.restored || (!f.Walk.IsOver(f.list) && !c.IsOver() && !c.isLaneCancelled()) {
 		carried := f.restored || c.beginLine(f)
 		line, values := f.line(), f.values()
 		if !f.restored {
@@ -239,7 +239,8 @@ func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *caserun.
 	if leader := s.Who.LeaderOf(values); leader != "" {
 		stage.Seat.User = leader
 	}
-	if people := c.flow.PeopleOf(s.Who, values); len(people) > 0 && (!s.Anytime || stage.Seat.Where == procedure.AtFiler) {
+	people := c.flow.PeopleOf(s.Who, values)
+	if len(people) > 0 && (!s.Anytime || stage.Seat.Where == procedure.AtFiler) {
 		opts = append(opts, caserun.ToPeople(people))
 	} else if stage.Seat.Where == procedure.AtTarget {
 		opts = append(opts, caserun.To(&named[0]))

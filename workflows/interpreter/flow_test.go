@@ -178,7 +178,8 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	d.Order = slices.Insert(d.Order, 1, row("struck", "已销号", ""))
 	d.Order = slices.Insert(d.Order, 0, row("listed", "实施中", "已中止"))
 	other := row("other", "另一行", "") // of the same register: it settles nothing
-	d.Form, other.Enter.Fields = append(d.Form, flow.Field{Name: "second", Title: "另一个项目", Type: procedure.FieldText}), []string{"second"}
+	d.Form = append(d.Form, flow.Field{Name: "second", Title: "另一个项目", Type: procedure.FieldText})
+	other.Enter.Fields = []string{"second"}
 	d.Order = slices.Insert(d.Order, 1, other)
 	require.Empty(t, flow.Check(d).Flaws)
 	const moment = "2026-09-08 10:00"

@@ -23,7 +23,8 @@ import (
 type staffed struct{ *wt.Harness }
 
 func (s staffed) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
-	if units := map[procedure.Level][]string{procedure.Community: wt.Communities, procedure.Street: wt.Streets}[q.Seat.Role.Level()]; units != nil && q.Seat.Where == procedure.AtDistrict {
+	units := map[procedure.Level][]string{procedure.Community: wt.Communities, procedure.Street: wt.Streets}[q.Seat.Role.Level()]
+	if units != nil && q.Seat.Where == procedure.AtDistrict {
 		q.Seat.Where, q.Communities = procedure.AtCommunities, units
 	}
 	return s.Harness.Holders(ctx, q)

@@ -226,7 +226,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	}
 	r := &f.repetition
 	out := ""
-	for ; f.restored || r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled(); r.N++ {
+	for ; f.restored || (r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled()); r.N++ {
 		c.period = fmt.Sprintf("第 %d 期", r.N)
 		w := c.walk(c.awaitPeriodEnd(line, known))
 		r.Known = w.Known
@@ -279,7 +279,8 @@ func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
 		flow.Value{Name: flow.CaseToday, Is: c.Today().Long()},
 		flow.Value{Name: flow.CaseHost, Is: c.matter.Host},
 	)
-	if joint := c.flow.NameJointApprovers(line, values, c.frames.active[0].Track); joint != nil && c.UsesNewPath(gate.LetterNamesAllApprovers) {
+	joint := c.flow.NameJointApprovers(line, values, c.frames.active[0].Track)
+	if joint != nil && c.UsesNewPath(gate.LetterNamesAllApprovers) {
 		line.Issue = joint
 	}
 	letter := c.flow.Letter(line, values)
@@ -291,7 +292,8 @@ func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
 func (c flowCase) noteLetter(letter procedure.IssuedLetter) {
 	isReplaced := func(old procedure.IssuedLetter) bool { return old.Line == letter.Line && old.Subject == letter.Subject }
 	*c.grants = slices.DeleteFunc(*c.grants, isReplaced)
-	if line := c.flow.Line(letter.Line); line != nil && c.flow.Grants(*line) && !letter.Withdraws && c.State() != procedure.Executing {
+	line := c.flow.Line(letter.Line)
+	if line != nil && c.flow.Grants(*line) && !letter.Withdraws && c.State() != procedure.Executing {
 		*c.grants = append(*c.grants, letter)
 	}
 }

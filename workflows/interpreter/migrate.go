@@ -109,7 +109,8 @@ func (s answeredStep) migrate(w flow.Walk, list []flow.Line) answeredStep {
 // migrateClocks applies a migration's operations to the running clocks, and watches those for which the new version has consequences.
 func (c flowCase) migrateClocks(acts []flow.Act) {
 	for _, def := range c.flow.Clocks {
-		if k := c.RunningClock(def.Name); k != nil && !k.IsWatched() && (k.IsPaused() || c.Now().Before(k.Deadline().Due)) {
+		k := c.RunningClock(def.Name)
+		if k != nil && !k.IsWatched() && (k.IsPaused() || c.Now().Before(k.Deadline().Due)) {
 			c.onLane(c.main).watchClock(k, def)
 		}
 	}

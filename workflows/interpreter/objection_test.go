@@ -17,7 +17,8 @@ func (a *author) takeObjections(list []flow.Line) {
 		if l.Show == nil || l.Show.For.Unit == calendar.Hour {
 			continue
 		}
-		if to := oneOf(a, list...); to.Ask != nil && len(to.When) == 0 && to.Ask.Silence == "" && len(to.Ask.Back) == 0 {
+		to := oneOf(a, list...)
+		if to.Ask != nil && len(to.When) == 0 && to.Ask.Silence == "" && len(to.Ask.Back) == 0 {
 			l.Show.Objections = to.Name
 		}
 	}

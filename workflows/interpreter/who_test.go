@@ -66,17 +66,17 @@ func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
 		state  procedure.CaseState
 		count  string
 	}{
-		"a refusal is no veto":  {two, []wt.Scene{no(0), yes(1), yes(2)}, procedure.Completed, "共 4 票，须 2 票同意：同意 2，不同意 1"},
-		"half is not over half": {half, []wt.Scene{yes(0), yes(1), no(2), no(3)}, procedure.Rejected, "共 4 票，须 3 票同意：同意 2，不同意 2"},
-		"it cannot be reached":  {half, []wt.Scene{no(0), no(1)}, procedure.Rejected, "共 4 票，须 3 票同意：同意 0，不同意 2"},
-		"an added signer has no vote": {two, []wt.Scene{adds(0, procedure.ActAddBefore), votesAs(wt.Clerk, wt.Clerk.Unit, procedure.Agree), yes(0), no(1), no(2), no(3)},
-			procedure.Rejected, "共 4 票，须 2 票同意：同意 1，不同意 3"},
-		"a vote waits for its signer": {two, []wt.Scene{adds(0, procedure.ActAddAfter), yes(0), yes(1), votesAs(wt.Clerk, wt.Clerk.Unit, procedure.Object), no(0), no(2), no(3)},
-			procedure.Rejected, "共 4 票，须 2 票同意：同意 1，不同意 3"},
-		"one person has one vote": {two, []wt.Scene{yes(0), refused(votesAs(again, bureaus[1], procedure.Agree)), refused(votesAs(deputy, bureaus[1], procedure.Agree)), yes(1)},
-			procedure.Completed, "共 4 票，须 2 票同意：同意 2，不同意 0"},
-		"a transferred seat counts once": {two, []wt.Scene{adds(0, procedure.ActTransfer), votesAs(wt.Clerk, bureaus[0], procedure.Agree), yes(1)},
-			procedure.Completed, "共 4 票，须 2 票同意：同意 2，不同意 0"},
+		"a refusal is no veto":  {quorum: two, scenes: []wt.Scene{no(0), yes(1), yes(2)}, state: procedure.Completed, count: "共 4 票，须 2 票同意：同意 2，不同意 1"},
+		"half is not over half": {quorum: half, scenes: []wt.Scene{yes(0), yes(1), no(2), no(3)}, state: procedure.Rejected, count: "共 4 票，须 3 票同意：同意 2，不同意 2"},
+		"it cannot be reached":  {quorum: half, scenes: []wt.Scene{no(0), no(1)}, state: procedure.Rejected, count: "共 4 票，须 3 票同意：同意 0，不同意 2"},
+		"an added signer has no vote": {quorum: two, scenes: []wt.Scene{adds(0, procedure.ActAddBefore), votesAs(wt.Clerk, wt.Clerk.Unit, procedure.Agree), yes(0), no(1), no(2), no(3)},
+			state: procedure.Rejected, count: "共 4 票，须 2 票同意：同意 1，不同意 3"},
+		"a vote waits for its signer": {quorum: two, scenes: []wt.Scene{adds(0, procedure.ActAddAfter), yes(0), yes(1), votesAs(wt.Clerk, wt.Clerk.Unit, procedure.Object), no(0), no(2), no(3)},
+			state: procedure.Rejected, count: "共 4 票，须 2 票同意：同意 1，不同意 3"},
+		"one person has one vote": {quorum: two, scenes: []wt.Scene{yes(0), refused(votesAs(again, bureaus[1], procedure.Agree)), refused(votesAs(deputy, bureaus[1], procedure.Agree)), yes(1)},
+			state: procedure.Completed, count: "共 4 票，须 2 票同意：同意 2，不同意 0"},
+		"a transferred seat counts once": {quorum: two, scenes: []wt.Scene{adds(0, procedure.ActTransfer), votesAs(wt.Clerk, bureaus[0], procedure.Agree), yes(1)},
+			state: procedure.Completed, count: "共 4 票，须 2 票同意：同意 2，不同意 0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -192,7 +192,11 @@ var host = wt.Director("0103")
 
 // ofResidents makes a poll of households of the form, of a matter that concerns all residents.
 func ofResidents(f *consent.Form) {
-	f.LegalKind, f.Rule, f.Counting, f.Proposer, f.AffectsAll = consent.Resident, "seed75.of_all", rules.ByHousehold, consent.ByResidents, true
+	f.LegalKind = consent.Resident
+	f.Rule = "seed75.of_all"
+	f.Counting = rules.ByHousehold
+	f.Proposer = consent.ByResidents
+	f.AffectsAll = true
 	f.Estate, f.Title, f.Question = "听雨社区", "楼道照明更新", "是否同意更新楼道照明？"
 }
 
@@ -225,7 +229,7 @@ func TestConsent_TheGateOpensOnlyAfterAFinalPass(t *testing.T) {
 			var gates int
 			finished := false
 			for _, e := range c.Events {
-				finished = finished || e.Type == procedure.NoticePosted && containsText(e, "表决结果公告")
+				finished = finished || (e.Type == procedure.NoticePosted && containsText(e, "表决结果公告"))
 				if e.Type == procedure.CasePhased {
 					gates++
 					require.True(t, finished, "the gate opened before the result was final")

@@ -24,7 +24,7 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := grantCase{k, &matter, &grantFunds{taken: map[int]bool{}}}
+	c := grantCase{Case: k, matter: &matter, grantFunds: &grantFunds{taken: map[int]bool{}}}
 	c.OnCorrection(func(caserun.Case, procedure.Correction) {
 		if c.EarlyEnd().Notice() != nil {
 			c.EarlyEnd().SetNotice(new(matter.Notice(grant.NoticeVoid)))

@@ -23,7 +23,7 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := projectCase{k, &matter, new(int64)}
+	c := projectCase{Case: k, matter: &matter, paid: new(int64)}
 
 	if c.Decide(project.Agreement) == purchase.Declined {
 		c.Links().DemandAtEnd(purchase.Next)

@@ -97,7 +97,8 @@ func (b *calling) judged(day, shown string, change func(*grant.Form)) []wt.Scene
 // endsAs is a scene in which a project has ended.
 func endsAs(moment, number string, state procedure.CaseState, asks procedure.Answer, result string) wt.Scene {
 	s := wt.Passes(moment)
-	s.Signal, s.News = procedure.FamilySignal, procedure.FamilyNews{Case: number, Outcome: procedure.Outcome{State: state, Result: result, Asks: asks}}
+	s.Signal = procedure.FamilySignal
+	s.News = procedure.FamilyNews{Case: number, Outcome: procedure.Outcome{State: state, Result: result, Asks: asks}}
 	return s
 }
 

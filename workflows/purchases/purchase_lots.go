@@ -129,7 +129,7 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		for _, lot := range c.Links().Children() {
 			for _, remedy := range c.Links().Children() {
 				was, known := told[[2]string{lot.Case, remedy.Case}]
-				changed := known && was != state{remedy.Holds, remedy.Outcome != nil} || !known && remedy.Outcome == nil
+				changed := (known && was != state{remedy.Holds, remedy.Outcome != nil}) || (!known && remedy.Outcome == nil)
 				if isRunningLot(lot) && (remedy.Kind == purchase.Challenge || remedy.Kind == purchase.Complaint) && changed {
 					return lot, remedy
 				}

@@ -24,7 +24,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	c.StopClock(period)
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
-		c.depositsDue = c.depositsDue || c.matter.Deposit && answer == procedure.NoAnswer
+		c.depositsDue = c.depositsDue || (c.matter.Deposit && answer == procedure.NoAnswer)
 		if answer == purchase.Declined && c.takesDeposits() && !c.matter.Has(purchase.NoForfeit) {
 			c.Decide(purchase.Forfeit)
 		}
@@ -75,7 +75,8 @@ func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...caserun.O
 // decideUnless is decideUnlessOverruled, and also returns NoAnswer once moot is true.
 func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	for !moot() && c.awaitRemedies() {
-		if a := c.Decide(s, append(slices.Clip(opts), caserun.Until(func() bool { return c.isInterrupted() || moot() }))...); a != procedure.NoAnswer {
+		a := c.Decide(s, append(slices.Clip(opts), caserun.Until(func() bool { return c.isInterrupted() || moot() }))...)
+		if a != procedure.NoAnswer {
 			return a
 		}
 	}

@@ -22,9 +22,9 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := smallCase{k, &matter, &smallProgress{}}
+	c := smallCase{Case: k, matter: &matter, smallProgress: &smallProgress{}}
 	c.OnCorrection(func(k caserun.Case, made procedure.Correction) {
-		smallCase{k, c.matter, c.smallProgress}.followCorrection(made)
+		smallCase{Case: k, matter: c.matter, smallProgress: c.smallProgress}.followCorrection(made)
 	})
 
 	answer := c.runApplication()
@@ -92,7 +92,8 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 	c.applied.Title, c.applied.Communities = c.matter.Title, c.matter.Communities
 	decidesTier := func(field string) bool { return field == "amount" || field == "item" || field == "from" }
-	if tier := c.matter.Requested; tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
+	tier := c.matter.Requested
+	if tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
 		if c.bought { // approvals can be made up for, but not the way of buying
 			tier.Contract = c.applied.Tier.Contract
 		}

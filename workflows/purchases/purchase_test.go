@@ -137,7 +137,8 @@ func (b *buying) served() []wt.Scene {
 // joins is a scene in which somebody files a remedy about the purchase, or says that it may go on.
 func joins(moment, number string, kind procedure.Kind, holds bool) wt.Scene {
 	s := wt.Passes(moment)
-	s.Signal, s.News = procedure.FamilySignal, procedure.FamilyNews{Case: number, Joins: &procedure.Joining{By: wt.Street("XW-01"),
+	s.Signal = procedure.FamilySignal
+	s.News = procedure.FamilyNews{Case: number, Joins: &procedure.Joining{By: wt.Street("XW-01"),
 		Child: procedure.Child{Key: number, Kind: kind, Name: map[procedure.Kind]string{purchase.Challenge: "采购质疑", purchase.Complaint: "采购投诉"}[kind], Case: number, Holds: holds}}}
 	return s
 }
@@ -145,7 +146,8 @@ func joins(moment, number string, kind procedure.Kind, holds bool) wt.Scene {
 // rulesOn is a scene in which a remedy has been decided.
 func rulesOn(moment, number string, asks procedure.Answer, result string) wt.Scene {
 	s := wt.Passes(moment)
-	s.Signal, s.News = procedure.FamilySignal, procedure.FamilyNews{Case: number, Outcome: procedure.Outcome{State: procedure.Completed, Result: result, Asks: asks}}
+	s.Signal = procedure.FamilySignal
+	s.News = procedure.FamilyNews{Case: number, Outcome: procedure.Outcome{State: procedure.Completed, Result: result, Asks: asks}}
 	return s
 }
 
@@ -192,7 +194,11 @@ func purchaseScripts() []wt.Script {
 		// 公开招标 across the Spring Festival of 2027: each act on its last day.
 		story("purchase-tender", procedure.Completed, func() purchase.Form {
 			f := homeCare()
-			f.Channel, f.Budget, f.Start, f.From, f.Until = rules.Tender, 2_600_000_00, wt.Date("2027-01-18"), wt.Date("2027-04-01"), wt.Date("2027-12-31")
+			f.Channel = rules.Tender
+			f.Budget = 2_600_000_00
+			f.Start = wt.Date("2027-01-18")
+			f.From = wt.Date("2027-04-01")
+			f.Until = wt.Date("2027-12-31")
 			return f
 		}(), func(b *buying) [][]wt.Scene {
 			steps := b.reviewed()
@@ -259,7 +265,12 @@ func purchaseScripts() []wt.Script {
 		}),
 		story("purchase-small", procedure.Completed, func() purchase.Form {
 			f := homeCare()
-			f.Channel, f.Budget, f.Deposit, f.Start, f.From, f.Until = rules.BelowLimit, 200_000_00, 0, wt.Date("2026-08-24"), wt.Date("2026-09-14"), wt.Date("2026-12-11")
+			f.Channel = rules.BelowLimit
+			f.Budget = 200_000_00
+			f.Deposit = 0
+			f.Start = wt.Date("2026-08-24")
+			f.From = wt.Date("2026-09-14")
+			f.Until = wt.Date("2026-12-11")
 			return f
 		}(), func(b *buying) [][]wt.Scene {
 			steps := b.reviewed()

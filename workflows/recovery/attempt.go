@@ -183,7 +183,7 @@ func (a *attempt) optionsAfterLastEvent(b caserun.Blocked) (options []option) {
 		}
 	}
 	for _, c := range b.Calls {
-		if closed || c.Activity == nil || len(silent) > 0 && activityName(c) == "Record" {
+		if closed || c.Activity == nil || (len(silent) > 0 && activityName(c) == "Record") {
 			options = append(options, a.callOption(c, b.Now))
 		}
 	}
@@ -195,7 +195,8 @@ func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.
 // recordActivityOption returns the move that completes the activity Record: now or, as after an outage, at the next event's time.
 func (a *attempt) recordActivityOption(c *caserun.Call, now time.Time) option {
 	return func(key string) (caserun.Move, bool) {
-		if next := a.events[a.matched].At; calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {
+		next := a.events[a.matched].At
+		if calendar.DateOf(next) != calendar.DateOf(now) && a.pick(key+" late", 2, false) == 1 {
 			now = next
 		}
 		return caserun.Move{At: now, Call: c.ID}, true

@@ -45,7 +45,7 @@ func possibleSenders(filing procedure.Filing, events []procedure.Event, running,
 		}
 	}
 	for _, c := range linkedCases(events) {
-		if isFiledAboutParent(c) || c.Outcome == nil && running || c.Outcome != nil && ended {
+		if isFiledAboutParent(c) || (c.Outcome == nil && running) || (c.Outcome != nil && ended) {
 			numbers = append(numbers, c.Case)
 		}
 	}
@@ -104,7 +104,7 @@ func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []pr
 		case procedure.FamilyNews:
 			parent := filing.Parent
 			if news.Joins == nil {
-				keep = parent != nil && (parent.Case == news.Case || parent.After == news.Case) || s.isDemand()
+				keep = (parent != nil && (parent.Case == news.Case || parent.After == news.Case)) || s.isDemand()
 				break
 			}
 			keep, joined[news.Case] = linked[news.Case] && joined[news.Case], true // the first one is the link itself

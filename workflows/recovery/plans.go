@@ -63,7 +63,8 @@ func (a *attempt) likelihood(c *caserun.Call) (score int) {
 		return 0
 	}
 	if r.Stage == "" {
-		if to := a.recordedAddressees(r); r.Reckon == nil && len(to) > 0 && to[0].Unit == r.Target || a.nextDeadline(r) != nil {
+		to := a.recordedAddressees(r)
+		if (r.Reckon == nil && len(to) > 0 && to[0].Unit == r.Target) || a.nextDeadline(r) != nil {
 			return 1
 		}
 		return 0
@@ -75,7 +76,7 @@ func (a *attempt) likelihood(c *caserun.Call) (score int) {
 	if len(o.tasks) > 0 && o.tasks[0].Lane == c.Lane {
 		score++
 	}
-	if r.Target != "" && (strings.HasSuffix(o.clock, r.Target) || len(o.tasks) > 0 && plannedHolderOf(o.tasks[0]).Unit == r.Target) {
+	if r.Target != "" && (strings.HasSuffix(o.clock, r.Target) || (len(o.tasks) > 0 && plannedHolderOf(o.tasks[0]).Unit == r.Target)) {
 		score += 2
 	}
 	return score + 1
@@ -91,7 +92,7 @@ func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 		return nil
 	}
 	d := payload[procedure.Clocked](rest[0]).Deadline
-	if on := r.Reckon.On; on.IsZero() && d.Rule == r.Reckon.Rule || !on.IsZero() && d.Day == on {
+	if on := r.Reckon.On; (on.IsZero() && d.Rule == r.Reckon.Rule) || (!on.IsZero() && d.Day == on) {
 		return &d
 	}
 	return nil
@@ -133,7 +134,7 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 		p.Superiors = a.communitySuperiors(tasks, today)
 	}
 	calendars := a.possibleCalendars()
-	if len(calendars) == 0 || r.Reckon == nil && r.Running == nil {
+	if len(calendars) == 0 || (r.Reckon == nil && r.Running == nil) {
 		return p
 	}
 	cal := calendars[0]
@@ -255,7 +256,8 @@ func tasksInTurn(first procedure.Opened, rest []procedure.Event) (tasks []proced
 		if e.Type != procedure.TaskOpened || e.Command != "" {
 			continue
 		}
-		if t := payload[procedure.Opened](e); t.Stage == first.Stage && t.Round == first.Round && t.Lane == first.Lane && t.Added == "" {
+		t := payload[procedure.Opened](e)
+		if t.Stage == first.Stage && t.Round == first.Round && t.Lane == first.Lane && t.Added == "" {
 			tasks = append(tasks, t)
 		}
 	}

@@ -47,7 +47,9 @@ type replayer struct {
 // fails and another gets further. If the case cannot be rebuilt, the result's field why says so; err is only for technical failures.
 func (r *replayer) replay(ctx context.Context, number string) (*replayResult, error) {
 	for {
-		r.visited, r.searched, r.failed = map[string]bool{}, false, false
+		r.visited = map[string]bool{}
+		r.searched = false
+		r.failed = false
 		out, err := r.visit(ctx, number, true)
 		if err != nil || !r.failed || !r.searched {
 			return out, err
@@ -73,7 +75,9 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	err := r.loadCase(s, number)
 	if len(s.events) > 0 {
 		end := s.events[len(s.events)-1]
-		out.filing, out.head, out.closed = s.filing, end.Seq, end.Type == procedure.CaseClosed
+		out.filing = s.filing
+		out.head = end.Seq
+		out.closed = end.Type == procedure.CaseClosed
 		out.provisional = slices.ContainsFunc(s.events, func(e procedure.Event) bool {
 			return carriesDeadline(e) && payload[procedure.Clocked](e).Deadline.Provisional
 		})
@@ -86,7 +90,11 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	case err != nil:
 	case last != nil && last.head == out.head && last.heard >= out.heard:
 		out.filing = last.filing
-		out.heard, out.script, out.sent, out.why, out.detail = last.heard, last.script, last.sent, last.why, last.detail
+		out.heard = last.heard
+		out.script = last.script
+		out.sent = last.sent
+		out.why = last.why
+		out.detail = last.detail
 	default:
 		r.searched = true
 		err = out.findScript(s)
@@ -158,7 +166,8 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
 		return err
 	}
-	if end := slices.IndexFunc(s.events, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed }); end >= 0 {
+	end := slices.IndexFunc(s.events, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed })
+	if end >= 0 {
 		s.events = s.events[:end+1] // no workflow has emitted the later ones
 	}
 	if len(s.events) == 0 || s.events[0].Type != procedure.CaseStarted {
@@ -167,7 +176,7 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 	filing := payload[procedure.Started](s.events[0]).Filing
 	s.filing = filing
 	for i, e := range s.events {
-		if e.Seq != int64(i+1) || i > 0 && e.Prev != s.events[i-1].Hash {
+		if e.Seq != int64(i+1) || (i > 0 && e.Prev != s.events[i-1].Hash) {
 			return errUnrecoverable("记录从第 %d 条起不完整，请用 verify case 核验", i+1)
 		}
 	}

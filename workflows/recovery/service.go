@@ -93,18 +93,18 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 				return record.InStep, err
 			}
 		}
-		if !p.Reached || p.Type != "" && (p.Type != last.Type || !p.At.Truncate(time.Microsecond).Equal(last.At)) {
+		if !p.Reached || (p.Type != "" && (p.Type != last.Type || !p.At.Truncate(time.Microsecond).Equal(last.At))) {
 			if closed {
 				return record.Outlived, nil
 			}
 			return record.Behind, nil
 		}
 	}
-	if closed || in.Running() && p.Recorded <= last.Seq {
+	if closed || (in.Running() && p.Recorded <= last.Seq) {
 		return record.InStep, nil
 	}
 	switch last, err = s.Store.LastWorkflowEvent(ctx, number); { // the case may have gone on meanwhile
-	case err != nil || last.Type == procedure.CaseClosed || in.Running() && p.Recorded <= last.Seq:
+	case err != nil || last.Type == procedure.CaseClosed || (in.Running() && p.Recorded <= last.Seq):
 		return record.InStep, err
 	case in.Running():
 		return record.Ahead, nil

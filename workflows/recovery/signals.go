@@ -72,7 +72,8 @@ func signalCausing(e procedure.Event) (name string, payloads []any) {
 			return procedure.SheetSignal, []any{o.Holder}
 		}
 	case procedure.StageLeft:
-		if left := payload[procedure.Left](e); left.Stage == procedure.SecondEntryStage && left.Answer == procedure.NoAnswer {
+		left := payload[procedure.Left](e)
+		if left.Stage == procedure.SecondEntryStage && left.Answer == procedure.NoAnswer {
 			return procedure.SheetSignal, []any{procedure.Holder{}}
 		}
 	case procedure.ClockRedated:
@@ -122,7 +123,7 @@ func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 		}
 		waiting = append(waiting, s.subjectCase())
 		delay := fmt.Sprint("signal ", i)
-		if a.matched < a.picks[delay] || a.matched < len(a.events) && a.isLinkedLater(s.subjectCase()) {
+		if a.matched < a.picks[delay] || (a.matched < len(a.events) && a.isLinkedLater(s.subjectCase())) {
 			continue
 		}
 		options, at := &due, latestOf(now, s.At)

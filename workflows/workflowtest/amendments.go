@@ -40,7 +40,8 @@ func (f *Family) AmendmentFaults(p procedure.Procedure, records [][]procedure.Ev
 			case procedure.StageLeft:
 				left := Payload[procedure.Left](e)
 				stage, _ := p.Stage(left.Stage)
-				if o, _ := stage.Option(left.Answer); o.Effect == procedure.Forward && i+1 < len(events) && events[i+1].At.Equal(e.At) {
+				o, _ := stage.Option(left.Answer)
+				if o.Effect == procedure.Forward && i+1 < len(events) && events[i+1].At.Equal(e.At) {
 					followed[left.Stage] = true
 				}
 			}

@@ -79,7 +79,8 @@ func (c *Harness) Task(stage, unit string) procedure.Opened {
 	}
 	for _, e := range c.Events {
 		if e.Type == procedure.TaskOpened {
-			if o := Payload[procedure.Opened](e); o.Stage == stage && (unit == "" || o.Holder.Unit == unit) && !ended[o.Task] {
+			o := Payload[procedure.Opened](e)
+			if o.Stage == stage && (unit == "" || o.Holder.Unit == unit) && !ended[o.Task] {
 				found = append(found, o)
 			}
 		}
@@ -125,7 +126,7 @@ func (c *Harness) LastIsClose(by procedure.Actor) procedure.Outcome {
 // OpenedAt lists the tasks a stage has opened at a unit, in order.
 func (c *Harness) OpenedAt(stage, unit string) []procedure.Opened {
 	return slices.DeleteFunc(All[procedure.Opened](c, procedure.TaskOpened), func(o procedure.Opened) bool {
-		return o.Stage != stage || unit != "" && o.Holder.Unit != unit
+		return o.Stage != stage || (unit != "" && o.Holder.Unit != unit)
 	})
 }
 

@@ -97,7 +97,7 @@ func (l *Ledger) read(e procedure.Event) {
 	case procedure.TaskMoved:
 		p := Payload[procedure.Moved](e)
 		isReseated := p.How == procedure.ActReseat && e.Actor.IsSystem()
-		if t := l.Tasks[p.Task]; t == nil || !t.Live() || !t.Holder.IsHeldBy(e.Actor) && !isReseated {
+		if t := l.Tasks[p.Task]; t == nil || !t.Live() || (!t.Holder.IsHeldBy(e.Actor) && !isReseated) {
 			l.fault(e, "moved by somebody incompetent, or when it was over")
 		} else {
 			t.Holder, t.lent = p.Holder, p.How == procedure.ActDelegate
@@ -149,7 +149,7 @@ func (l *Ledger) answered(e procedure.Event, p procedure.Answered) {
 	t := l.Tasks[p.Task]
 	sentBack := e.Actor.Role == procedure.Operator && p.Answer == procedure.Return
 	switch {
-	case t == nil || t.state != "open" && !(sentBack && t.Live()):
+	case t == nil || (t.state != "open" && !(sentBack && t.Live())):
 		l.fault(e, "%s was not open", p.Task)
 		return
 	case sentBack:

@@ -307,7 +307,8 @@ func (r *recording) readRuns(runID string) (runs []*historypb.History) {
 		for events.HasNext() {
 			e, err := events.Next()
 			r.Must(err)
-			if q := e.GetWorkflowTaskScheduledEventAttributes().GetTaskQueue(); q.GetKind() == enums.TASK_QUEUE_KIND_STICKY {
+			q := e.GetWorkflowTaskScheduledEventAttributes().GetTaskQueue()
+			if q.GetKind() == enums.TASK_QUEUE_KIND_STICKY {
 				q.Name = "recorder" // it would name the machine
 			}
 			history.Events = append(history.Events, e)

@@ -77,7 +77,8 @@ func Refused(code string, s Scene) Scene {
 // Ends is a scene in which another case tells how it has ended.
 func Ends(moment, number string, state procedure.CaseState, result string) Scene {
 	s := Passes(moment)
-	s.Signal, s.News = procedure.FamilySignal, procedure.FamilyNews{Case: number, Outcome: procedure.Outcome{State: state, Result: result}}
+	s.Signal = procedure.FamilySignal
+	s.News = procedure.FamilyNews{Case: number, Outcome: procedure.Outcome{State: state, Result: result}}
 	return s
 }
 

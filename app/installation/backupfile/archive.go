@@ -163,7 +163,8 @@ func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer
 	if err != nil {
 		return err
 	}
-	if err := w.Add(manifestName, func(to io.Writer) error { _, err := to.Write(append(text, '\n')); return err }); err != nil {
+	err = w.Add(manifestName, func(to io.Writer) error { _, err := to.Write(append(text, '\n')); return err })
+	if err != nil {
 		return err
 	}
 	for _, step := range []func() error{w.zip.Close, finish, buffered.Flush} {

@@ -80,7 +80,8 @@ func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) 
 	for _, e := range entries {
 		stem, isZip := strings.CutSuffix(strings.TrimSuffix(e.Name(), ".age"), ".zip")
 		stem, tagged := strings.CutSuffix(stem, uncheckedTag)
-		if at, err := time.ParseInLocation(namePrefix+nameTime, stem, calendar.Zone); err == nil && isZip && tagged == unchecked && !at.After(now) {
+		at, err := time.ParseInLocation(namePrefix+nameTime, stem, calendar.Zone)
+		if err == nil && isZip && tagged == unchecked && !at.After(now) {
 			all = append(all, datedFile{filepath.Join(s.Dir, e.Name()), at})
 		}
 	}

@@ -51,7 +51,7 @@ func removeAbandoned(dir string) {
 	}
 	defer f.Close()
 	names, _ := f.Readdirnames(1)
-	if info, err := f.Stat(); err != nil || len(names) == 0 && time.Since(info.ModTime()) < time.Minute { //gongzhi:wallclock a new file may not be locked yet
+	if info, err := f.Stat(); err != nil || (len(names) == 0 && time.Since(info.ModTime()) < time.Minute) { //gongzhi:wallclock a new file may not be locked yet
 		return
 	}
 	if syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil {

@@ -96,7 +96,7 @@ func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.In
 		return id, err
 	}
 	r, err := Relate(ctx, s, m)
-	if err != nil || !bound && (r == Unused || r == Own) { // a new database, or one of an earlier release
+	if err != nil || (!bound && (r == Unused || r == Own)) { // a new database, or one of an earlier release
 		return id, err
 	}
 	return id, refuseEngine(ctx, cfg, s, id, r)
@@ -141,10 +141,14 @@ func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Ins
 
 // Refusal returns the error that says why an engine is refused and what the operator can do. open is the number of open cases.
 func Refusal(cfg config.Config, r Relation, open int64) error {
-	check, replace, command := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。", "换一个空的命名空间", "gongzhi-server recover"
+	check := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。"
+	replace := "换一个空的命名空间"
+	command := "gongzhi-server recover"
 	if file, folder := strings.CutPrefix(cfg.DatabaseURL, "sqlite:"); folder {
 		dir := filepath.Dir(file)
-		check, replace, command = "先看 "+filepath.Join(dir, "temporal.db")+" 是不是被移走或者换掉了。", "把现在的 temporal.db 连同 -wal、-shm 两个文件移走", "gongzhi recover --data "+dir
+		check = "先看 " + filepath.Join(dir, "temporal.db") + " 是不是被移走或者换掉了。"
+		replace = "把现在的 temporal.db 连同 -wal、-shm 两个文件移走"
+		command = "gongzhi recover --data " + dir
 	}
 	rebuild := "执行 " + command + "（先加 --dry-run 看一遍），在办的办件就按记录重建，接着办理。"
 	text := fmt.Sprintf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s", open, check, rebuild)

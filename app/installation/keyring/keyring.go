@@ -122,12 +122,12 @@ type Kind struct {
 // Kinds returns the two kinds of key: the ballot key and the engine's payload key.
 func Kinds() []Kind {
 	return []Kind{
-		{"ballot", "表决密钥", BallotSetting, "GONGZHI_BALLOT_KEY", "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
+		{Name: "ballot", Title: "表决密钥", Setting: BallotSetting, Variable: "GONGZHI_BALLOT_KEY", Loss: "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
 			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
-			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", ErrOtherBallotKey, BallotFingerprints},
-		{"payload", "引擎密钥", PayloadSetting, "GONGZHI_PAYLOAD_KEY", "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
+			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", Wrong: ErrOtherBallotKey, Given: BallotFingerprints},
+		{Name: "payload", Title: "引擎密钥", Setting: PayloadSetting, Variable: "GONGZHI_PAYLOAD_KEY", Loss: "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
 			"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
-			ErrOtherPayloadKey, func(k Keys) ([]string, error) { return PayloadFingerprints(k.PayloadKey), nil }},
+			Wrong: ErrOtherPayloadKey, Given: func(k Keys) ([]string, error) { return PayloadFingerprints(k.PayloadKey), nil }},
 	}
 }
 

@@ -41,7 +41,8 @@ func WithRetired(keys []seal.Key, publics []string, kept Prints) ([]seal.Key, []
 		if !is || len(keys) == 0 || slices.Contains(publics, public) {
 			continue
 		}
-		if key, ok := (seal.Ring{Keys: keys}).Lock(WrapPurpose).OpenText(public, wrapped); ok && len(key) == len(seal.Key{}) {
+		key, ok := (seal.Ring{Keys: keys}).Lock(WrapPurpose).OpenText(public, wrapped)
+		if ok && len(key) == len(seal.Key{}) {
 			keys, publics = append(keys, seal.Key([]byte(key))), append(publics, public)
 		}
 	}

@@ -39,9 +39,9 @@ type clusterDatabase struct {
 
 // databasesOf returns a cluster's databases in the order of their snapshots: the visibility store may be ahead of the engine, never behind.
 func databasesOf(c config.Config) []clusterDatabase {
-	return []clusterDatabase{{engineDump, "GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL, "shards"},
-		{"visibility.dump", "GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL, "executions_visibility"},
-		{recordDump, "GONGZHI_DATABASE_URL", c.DatabaseURL, "cases"}}
+	return []clusterDatabase{{file: engineDump, setting: "GONGZHI_TEMPORAL_DATABASE_URL", address: c.TemporalDatabaseURL, table: "shards"},
+		{file: "visibility.dump", setting: "GONGZHI_TEMPORAL_VISIBILITY_URL", address: c.TemporalVisibilityURL, table: "executions_visibility"},
+		{file: recordDump, setting: "GONGZHI_DATABASE_URL", address: c.DatabaseURL, table: "cases"}}
 }
 
 // checkConnection connects to the database and, if filled is set, checks that d.table exists. Its error names the setting.
@@ -97,7 +97,9 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 	var moment dump.Moment
 	defer moment.Close()
 	m, err := backupfile.Write(ctx, to, cfg.Backup.Passphrase, func(w *backupfile.Writer) error {
-		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = config.Version(), backupfile.Cluster, recordOnly
+		w.Manifest.Version = config.Version()
+		w.Manifest.Shape = backupfile.Cluster
+		w.Manifest.RecordOnly = recordOnly
 		return addFilesAndDatabases(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
 	})
 	if err != nil {
@@ -193,7 +195,8 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 	if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
 		return err
 	}
-	if err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error { return w.Manifest.FillFromDatabase(ctx, record) }); err != nil {
+	err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error { return w.Manifest.FillFromDatabase(ctx, record) })
+	if err != nil {
 		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录读不出来：%w", err)
 	}
 	for i, file := range files {

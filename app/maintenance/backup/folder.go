@@ -70,7 +70,9 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	}
 	defer stage.Remove()
 	m, err := backupfile.Write(ctx, to, f.Config.Backup.Passphrase, func(w *backupfile.Writer) error {
-		w.Manifest.Version, w.Manifest.Shape, w.Manifest.RecordOnly = config.Version(), backupfile.OneMachine, recordOnly
+		w.Manifest.Version = config.Version()
+		w.Manifest.Shape = backupfile.OneMachine
+		w.Manifest.RecordOnly = recordOnly
 		return addFilesAndDatabases(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
 	})
 	if err != nil {
@@ -244,7 +246,8 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 		return durable.Rename(scratch.Dir, f.Dir)
 	}
 	for _, name := range []string{datadir.FilesFolder, datadir.KeyFile, datadir.EngineFile + "-wal", datadir.EngineFile, datadir.RecordFile + "-wal", datadir.RecordFile} { // the record is last
-		if err := durable.Rename(filepath.Join(scratch.Dir, name), filepath.Join(f.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		err := durable.Rename(filepath.Join(scratch.Dir, name), filepath.Join(f.Dir, name))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}

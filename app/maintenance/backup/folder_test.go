@@ -17,7 +17,9 @@ import (
 
 func TestFolder_WhereBackupsGo(t *testing.T) {
 	t.Parallel()
-	f, file, link := Folder{Dir: datadirtest.Stopped(t)}, filepath.Join(t.TempDir(), "b.zip"), filepath.Join(t.TempDir(), "link")
+	f := Folder{Dir: datadirtest.Stopped(t)}
+	file := filepath.Join(t.TempDir(), "b.zip")
+	link := filepath.Join(t.TempDir(), "link")
 	require.NoError(t, os.Symlink(filepath.Join(f.Dir, datadir.FilesFolder), link))
 	require.ErrorContains(t, f.Backup(t.Context(), io.Discard, filepath.Join(link, "b.zip"), true), "附件目录")
 	require.NoError(t, f.Backup(t.Context(), io.Discard, file, true))

@@ -62,7 +62,9 @@ func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bu
 	if err != nil {
 		return Explain(err, e.settingName("GONGZHI_DATABASE_URL")), true
 	}
-	setting, tried, lost := e.settingName("GONGZHI_BLOB_URL"), min(len(files), attachmentSampleSize), 0
+	setting := e.settingName("GONGZHI_BLOB_URL")
+	tried := min(len(files), attachmentSampleSize)
+	lost := 0
 	for i := range tried {
 		there := false
 		if bucket != nil {

@@ -14,7 +14,7 @@ import (
 // gatewayChecks returns the check of the gateway if the site has a public URL or allows frames.
 func (e *examination) gatewayChecks() []Check {
 	site, err := e.Config.Site()
-	if err != nil || site.Origin == "" && len(site.Frames) == 0 { // an error is reported with the settings
+	if err != nil || (site.Origin == "" && len(site.Frames) == 0) { // an error is reported with the settings
 		return nil
 	}
 	return []Check{{Name: "网关", Target: site.Origin + site.Base, Settings: "GONGZHI_PUBLIC_URL",

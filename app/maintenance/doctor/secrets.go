@@ -50,7 +50,7 @@ func SplitURLSecrets(text string) (public string, secrets []string, ok bool) {
 	misplaced := strings.Contains(u.Path+u.Fragment, "@") && u.Scheme != "file"
 	for parameter := range strings.SplitSeq(u.RawQuery, "&") {
 		name, _, _ := strings.Cut(parameter, "=")
-		misplaced = misplaced || strings.Contains(name, "@") || u.Path == "" && strings.Contains(parameter, "@")
+		misplaced = misplaced || strings.Contains(name, "@") || (u.Path == "" && strings.Contains(parameter, "@"))
 	}
 	if misplaced {
 		return "", nil, false

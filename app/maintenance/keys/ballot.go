@@ -38,7 +38,8 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	}
 	for at, one := range r.kept { // before the key that wraps them is retired itself
 		if public, _, is := keyring.ParseRetired(one); is && !r.dry && slices.Contains(publics, public) {
-			if err := r.store.SaveSetting(ctx, keyring.FingerprintSetting(keyring.BallotSetting, at), mark(at)); err != nil {
+			err := r.store.SaveSetting(ctx, keyring.FingerprintSetting(keyring.BallotSetting, at), mark(at))
+			if err != nil {
 				return err
 			}
 		}
@@ -94,7 +95,9 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 			r.printf("%s（%s.%s）有 %d 项用哪个密钥都打不开，保持原样：密钥已经放弃，或者内容被改动过。", c.Title, c.Table, c.Name, t.Unreadable)
 		}
 		if t.Former > 0 {
-			due, titles, all = append(due, c), append(titles, c.Title), all+t.Former
+			due = append(due, c)
+			titles = append(titles, c.Title)
+			all = all + t.Former
 			former[c.Title] += t.Former
 		}
 	}
@@ -116,7 +119,8 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 	}
 	done := 0
 	for _, c := range due {
-		if err := r.reencryptColumn(ctx, c, func(n int) { done += n; r.printProgressThrottled("已重新加密", done, all) }); err != nil {
+		err := r.reencryptColumn(ctx, c, func(n int) { done += n; r.printProgressThrottled("已重新加密", done, all) })
+		if err != nil {
 			return err
 		}
 	}

@@ -39,7 +39,8 @@ func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 	if r.cfg.TemporalAddress == "" {
 		return errors.New("要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS")
 	}
-	if err := r.open(ctx, r.cfg, func(m repair.Repairer) error { return r.rebuildAndFindPayloadNeeds(ctx, m, needs) }); err != nil {
+	err := r.open(ctx, r.cfg, func(m repair.Repairer) error { return r.rebuildAndFindPayloadNeeds(ctx, m, needs) })
+	if err != nil {
 		return err
 	}
 	r.printf("流程引擎里的历史不能重新加密。停用以后，已办结的办件和重建以前的历史，在 Temporal 的控制台里读不出用旧密钥加密的部分；本系统的办理记录不受影响。")

@@ -120,7 +120,8 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 			continue
 		}
 		setting := keyring.FingerprintSetting(r.kind.Setting, at) // the audit entry first: no key is retired without one
-		if err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"}); err != nil {
+		err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"})
+		if err != nil {
 			return err
 		}
 		if err := r.store.SaveSetting(ctx, setting, mark(at)); err != nil {

@@ -173,7 +173,8 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(checkNoForeignFiles(ctx, bucket, from.files), m.checkCheckpointDir(from.ledgers)); err != nil {
+	err = errors.Join(checkNoForeignFiles(ctx, bucket, from.files), m.checkCheckpointDir(from.ledgers))
+	if err != nil {
 		return err
 	}
 	if m.DryRun {

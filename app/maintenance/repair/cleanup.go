@@ -64,7 +64,9 @@ func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	p := procedure.Published{District: cmp.Or(v.District, c.kase.District), Version: v.Version, Base: v.Base, Why: why, Changes: changes}
 	c.addEvent(procedure.ListPublished, procedure.SystemEngine, p)
 	n := p.Notice(day)
-	n.Notice, n.From, n.District = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq()), c.at, v.District
+	n.Notice = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq())
+	n.From = c.at
+	n.District = v.District
 	c.addEvent(procedure.NoticePosted, procedure.SystemEngine, n)
 }
 

@@ -46,7 +46,8 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 	id, err := binding.Check(ctx, cfg, r.repairer.Store, r.repairer.Inspector)
 	if errors.Is(err, binding.ErrWrongEngine) {
 		var found binding.Relation
-		if found, err = binding.Relate(ctx, r.repairer.Store, r.repairer.Inspector); err == nil && found == binding.Foreign {
+		found, err = binding.Relate(ctx, r.repairer.Store, r.repairer.Inspector)
+		if err == nil && found == binding.Foreign {
 			err = binding.Refusal(cfg, found, 0)
 		}
 	}
@@ -203,7 +204,7 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 // bindEngine stores id as the database's engine and audits the recovery, unless nothing has changed.
 func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	former, _, err := r.repairer.Store.Setting(ctx, binding.EngineSetting)
-	if err != nil || former == id && len(r.rebuilt)+r.outlived == 0 {
+	if err != nil || (former == id && len(r.rebuilt)+r.outlived == 0) {
 		return err
 	}
 	changes := []record.AuditChange{{Name: "重建的办件", After: strconv.Itoa(len(r.rebuilt))}, {Name: "不能重建的办件", After: strconv.Itoa(len(r.failed))}}

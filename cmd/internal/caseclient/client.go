@@ -121,7 +121,7 @@ func (c *client) sendWithRetries(ctx context.Context, r request, into any) error
 	for try := 1; ; try++ {
 		err := c.sendOnce(ctx, r, into)
 		again, ok := errors.AsType[transientError](err)
-		if !ok || ctx.Err() != nil || try == maxTries && !c.retriesForever {
+		if !ok || ctx.Err() != nil || (try == maxTries && !c.retriesForever) {
 			return cmp.Or(ctx.Err(), err)
 		}
 		wait := min(max(pause, again.pause), maxPause)

@@ -93,7 +93,7 @@ func listCasesCommand(o *options) *cobra.Command {
 	var limit int
 	c := &cobra.Command{Use: "list", Short: "列出看得到的办件，最近发起的在前", Args: argumentRange(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
-			if open && closed || limit < 0 {
+			if (open && closed) || limit < 0 {
 				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
 			}
 			api, err := o.newClient(c)

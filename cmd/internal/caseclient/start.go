@@ -178,7 +178,8 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 		return "", err
 	}
 	var stored record.Attachment
-	if err := f.api.sendWithRetries(ctx, request{http.MethodPost, "/attachments", key, parts.FormDataContentType(), body.Bytes()}, &stored); err != nil {
+	err = f.api.sendWithRetries(ctx, request{method: http.MethodPost, path: "/attachments", key: key, contentType: parts.FormDataContentType(), body: body.Bytes()}, &stored)
+	if err != nil {
 		return "", fmt.Errorf("附件 %s：%w", name, err)
 	}
 	return stored.ID, nil
@@ -191,7 +192,7 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 	if err != nil {
 		return result, err
 	}
-	err = f.api.sendWithRetries(ctx, request{http.MethodPost, "/cases", idempotency.Digest(rand.Text()), "application/json", body}, &result)
+	err = f.api.sendWithRetries(ctx, request{method: http.MethodPost, path: "/cases", key: idempotency.Digest(rand.Text()), contentType: "application/json", body: body}, &result)
 	if _, unknown := errors.AsType[transientError](err); unknown {
 		return result, fmt.Errorf("%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看", err)
 	}

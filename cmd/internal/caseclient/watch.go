@@ -82,7 +82,8 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 	}
 	for seq, ended := int64(0), false; !ended; {
 		var page []json.RawMessage
-		if err := w.api.get(ctx, fmt.Sprintf("%s/events?after_seq=%d&limit=%d", path, seq, eventsPage), &page); err != nil {
+		err := w.api.get(ctx, fmt.Sprintf("%s/events?after_seq=%d&limit=%d", path, seq, eventsPage), &page)
+		if err != nil {
 			return err
 		}
 		w.api.retriesForever = true

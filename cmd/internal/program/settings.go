@@ -77,7 +77,7 @@ func readSettings(folder string, own, environ []string, warn io.Writer) (map[str
 		_, given := set[name]
 		base, isFile := strings.CutSuffix(name, "_FILE")
 		if strings.HasPrefix(name, "GONGZHI_") { // NAME and NAME_FILE are one setting
-			given = given || set[name+"_FILE"] != "" || isFile && set[base] != ""
+			given = given || set[name+"_FILE"] != "" || (isFile && set[base] != "")
 		}
 		return given || name == "GOMEMLIMIT" || name == "GOGC" // the runtime has read these two already
 	})

@@ -25,7 +25,9 @@ import (
 // staffCommand returns the commands that import units, people and posts from one table, as the page 批量导入 does.
 func staffCommand(url string) *cobra.Command {
 	all := &cobra.Command{Use: "staff", Short: "单位、人员和岗位：下载空表、预演、导入"}
-	d, passwords, yes := database{known: url}, "", false
+	d := database{known: url}
+	passwords := ""
+	yes := false
 	var answers *answerFlag
 	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {

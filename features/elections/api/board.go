@@ -146,7 +146,7 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 			return nil, err
 		}
 		// A task can be overdue without being a day of the plan, as when election day is still to be chosen.
-		if c.State.Open() && (c.Card == "red" || c.NextDue != nil && !c.NextDue.After(s.Clock.Now())) {
+		if c.State.Open() && (c.Card == "red" || (c.NextDue != nil && !c.NextDue.After(s.Clock.Now()))) {
 			all[i].row.Late = max(all[i].row.Late, 1)
 		}
 	}
@@ -290,7 +290,8 @@ func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) 
 	}
 	p, err := s.loadSchedule(ctx, kase)
 	for _, f := range p.findings {
-		if step, _ := p.plan.Step(f.Field); f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
+		step, _ := p.plan.Step(f.Field)
+		if f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
 			first := &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}
 			return cases.Blocker{Why: procedure.Conflictf(f.Code, "%s", f.Message), First: first, LastDay: step.Latest}, nil
 		}

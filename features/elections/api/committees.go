@@ -114,13 +114,13 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		for _, o := range r.Result.Offices {
 			if o.Office == rules.Recalled {
 				for _, name := range o.Elected {
-					gone = append(gone, departure{p.unit, name, r.At})
+					gone = append(gone, departure{unit: p.unit, name: name, at: r.At})
 				}
 			}
 		}
 		for _, ruling := range rulings.About(c.Number) {
 			for _, name := range ruling.Unseated {
-				gone = append(gone, departure{p.unit, name, ruling.At})
+				gone = append(gone, departure{unit: p.unit, name: name, at: ruling.At})
 			}
 		}
 		if len(r.Result.Seated) == 0 {
@@ -206,7 +206,7 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 			s.elections.PutCase(c, p)
 		}
 		if c.ClosedAt != nil {
-			all = append(all, departure{p.unit, p.left, *c.ClosedAt})
+			all = append(all, departure{unit: p.unit, name: p.left, at: *c.ClosedAt})
 		}
 	}
 	return all, nil

@@ -344,7 +344,8 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 		v.Result.markMissing(b.CountedSheets(sheets))
 		v.Result.addVerdict(b, a.isConfirmed(b))
 		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
-			if at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office }); o.Seats == 0 && at >= 0 {
+			at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
+			if o.Seats == 0 && at >= 0 {
 				v.Result.Offices[i].Seats = b.Contests()[at].Seats
 			}
 		}
@@ -390,7 +391,8 @@ func newCountedView(r count.Result) *CountedView {
 	for _, o := range r.Sheet.Offices {
 		votes := OfficeVotes{Office: o.Office, Label: o.Office.Label()}
 		var elected []string
-		if i := slices.IndexFunc(r.Result.Offices, func(c rules.OfficeResult) bool { return c.Office == o.Office }); i >= 0 {
+		i := slices.IndexFunc(r.Result.Offices, func(c rules.OfficeResult) bool { return c.Office == o.Office })
+		if i >= 0 {
 			votes.Seats, elected = r.Result.Offices[i].Seats, r.Result.Offices[i].Elected
 		}
 		for _, p := range o.Votes {

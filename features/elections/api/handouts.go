@@ -198,7 +198,7 @@ func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Re
 // checkOwnStation refuses a handout at another station than the voter's own, unless the request confirms it. The other
 // station may keep its register on paper, so the stored handouts do not show whether the voter has been there.
 func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places []electing.Place) error {
-	if _, assigned := electing.StationOf(places, ""); !assigned && !hasNamedVoters(places) || in.Body.Elsewhere {
+	if _, assigned := electing.StationOf(places, ""); (!assigned && !hasNamedVoters(places)) || in.Body.Elsewhere {
 		return nil
 	}
 	found, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: in.No}, "", maxAtTable)

@@ -68,7 +68,7 @@ func (s *Service) isNoticeBoard(r *http.Request) bool {
 // boardCase returns the election that the path of a GET or HEAD request names, or else ErrNotFound. It checks no permission.
 func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), urlpath.Public))
-	if err != nil || number == "" || strings.Contains(number, "/") || r.Method != http.MethodGet && r.Method != http.MethodHead {
+	if err != nil || number == "" || strings.Contains(number, "/") || (r.Method != http.MethodGet && r.Method != http.MethodHead) {
 		return record.Case{}, procedure.ErrNotFound
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), rest.RequestTimeout)

@@ -33,7 +33,9 @@ func quorumView(b count.Ballot, sheets []count.Sheet) QuorumView {
 		v.Basis = basis
 	}
 	if need := t.Least(t.Whole); required && need != rules.Unreachable {
-		v.Rule, v.Need, v.Missing = t.Ratio.String(), need, max(need-t.Part, 0)
+		v.Rule = t.Ratio.String()
+		v.Need = need
+		v.Missing = max(need-t.Part, 0)
 	}
 	return v
 }

@@ -48,7 +48,7 @@ func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b cou
 	attempts := map[author]int{}
 	var views []CountReading
 	for _, r := range all {
-		by := author{r.Round, r.Station, r.By}
+		by := author{round: r.Round, station: r.Station, user: r.By}
 		attempts[by]++
 		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: describeReading(r), user: r.By}
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.

@@ -39,7 +39,7 @@ func recountView(b count.Ballot) *RecountView {
 	if len(r.Stations) == 0 {
 		return nil
 	}
-	return &RecountView{r.Stations, r.Name, r.At}
+	return &RecountView{Stations: r.Stations, Name: r.Name, At: r.At}
 }
 
 // chooseRecount stores a witness's choice of the stations that are counted again if the witness objects to the result.

@@ -176,7 +176,7 @@ func (s *Service) duplicateViews(ctx context.Context, found []electorate.Twice) 
 	units, err := s.Access.Units(ctx)
 	views := make([]TwiceView, len(found))
 	for i, t := range found {
-		views[i] = TwiceView{t.No, t.Name, units[t.Community].Name}
+		views[i] = TwiceView{No: t.No, Name: t.Name, Community: units[t.Community].Name}
 	}
 	return views, err
 }

@@ -187,7 +187,8 @@ func (s *Service) warnOfObjections(ctx context.Context, number string, b *proced
 	if n := electorate.CountUnheeded(objections, struck, versions); n > 0 {
 		b.Findings.Warn("roll.upheld", "", "有 %d 件对选民名单的申诉已经采纳，名单没有随之更正。请在「选民名单」页核对。", n)
 	}
-	if open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil }); len(open) > 0 {
+	open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil })
+	if len(open) > 0 {
 		b.Findings.Warn("roll.objections", "", "还有 %d 件对选民名单的申诉没有答复。", len(open))
 	}
 	return err
@@ -222,7 +223,7 @@ func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back 
 	r, err := s.Hooks[f.kase.Kind].Record(form, events)
 	for _, v := range back {
 		isVoter := func(name, no string) bool {
-			return no == v.No || no == "" && identity.BareName(name) == identity.BareName(v.Name)
+			return no == v.No || (no == "" && identity.BareName(name) == identity.BareName(v.Name))
 		}
 		wasNominated := slices.ContainsFunc(r.People, func(p electing.Person) bool { return isVoter(p.Name, p.No) })
 		isNominee := slices.ContainsFunc(f.rules.Nominees, func(p electing.RollLine) bool { return isVoter(p.Name, p.No) })
@@ -237,7 +238,7 @@ func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back 
 // addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters.
 func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *procedure.Brief) error {
 	f, err := s.loadRollAccess(ctx, kase.Number)
-	if procedure.AsError(err) != nil || err == nil && !f.may.People { // the case has no roll, or the user may not see it
+	if procedure.AsError(err) != nil || (err == nil && !f.may.People) { // the case has no roll, or the user may not see it
 		return nil
 	}
 	if err != nil {

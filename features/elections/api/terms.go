@@ -86,7 +86,7 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 	list := TermList{Items: []TermView{}, Years: rules.Years}
 	for _, t := range terms {
 		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool { return g.Everything || access.IsBelowAny(t.Path, g.Paths) })
-		if !seen || in.Unit != "" && !access.IsBelowAny(t.Path, []string{units[in.Unit].Path}) {
+		if !seen || (in.Unit != "" && !access.IsBelowAny(t.Path, []string{units[in.Unit].Path})) {
 			continue
 		}
 		v := TermView{Community: t.Community, Name: t.Name, Ends: t.Ends.String(), Elected: t.Elected.String(), Street: units[t.Street].Name,

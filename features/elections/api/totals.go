@@ -87,7 +87,7 @@ func (s *Service) sumByStreet(ctx context.Context, cases []record.Case, planned 
 			refilled[planned[i].unit] = c.StartedAt
 		}
 		whole := s.Hooks[c.Kind].TermRules != nil
-		if !whole || !c.State.Open() && len(planned[i].announced.ballots) == 0 { // or it ended without a vote
+		if !whole || (!c.State.Open() && len(planned[i].announced.ballots) == 0) { // or it ended without a vote
 			continue
 		}
 		if j, known := latest[planned[i].unit]; !known || c.StartedAt.After(cases[j].StartedAt) {

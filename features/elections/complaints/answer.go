@@ -76,7 +76,7 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 	}
 	for _, e := range procedure.Restate(c.Events) {
 		var data struct{ Task, What, Title, Text, Signed string }
-		if e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted || json.Unmarshal(e.Data, &data) != nil {
+		if (e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted) || json.Unmarshal(e.Data, &data) != nil {
 			continue
 		}
 		decides := func(t record.Task) bool { return t.ID == data.Task && t.Added == "" && t.Owner == nil }
@@ -89,7 +89,9 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 			if decided == nil {
 				decided = formerDecision(data.Title, data.Text)
 			}
-			a.Election, a.Decision, a.Signed = decided.Election, decided.Decision, data.Signed
+			a.Election = decided.Election
+			a.Decision = decided.Decision
+			a.Signed = data.Signed
 			return []document.Document[Answer]{{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }}}, nil
 		case data.What == electing.NoticeAnnulled:
 			a.Reasons = blocks.Join(blocks.Text(form.Reason), blocks.NamesRow("当选无效", form.Winners)).String()

@@ -234,7 +234,9 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if err != nil || j.Why != "" {
 		return j, err
 	}
-	r.At, r.Day, r.Announced = c.Now(), ballots[at].Day, announced
+	r.At = c.Now()
+	r.Day = ballots[at].Day
+	r.Announced = announced
 	if last := ballots[at].LastDay(); last != r.Day {
 		r.LaterDay = last
 	}
@@ -244,7 +246,9 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if r.Unlisted, err = c.findUnlistedWinners(ctx, o.Number, r.Result.Seated); err != nil {
 		return j, err
 	}
-	j.Counted, j.Excess, j.Unlisted = r.summary(ballots[at]), len(r.Excess), len(r.Unlisted)
+	j.Counted = r.summary(ballots[at])
+	j.Excess = len(r.Excess)
+	j.Unlisted = len(r.Unlisted)
 	j.Doubtful = len(r.Doubts)
 	r.Incidents, r.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
 	notes, tooEarly := ballots[at].earlyCloseNotes(sheets)

@@ -243,7 +243,8 @@ func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
 
 	twice := rules.CountSheet{Issued: 100, Returned: 100, Offices: withHeads(50, "委甲", 90, "委 甲", 20)}
 	require.Equal(t, rules.CodeSheetVotes, code(t, p.last().Check("一站", twice)), "110 votes on 100 ballots")
-	one, other := Entry{Count: rules.CountSheet{Offices: withHeads(1, "张三", 5)}}, Entry{Count: rules.CountSheet{Offices: withHeads(1, "张 三", 5)}}
+	one := Entry{Count: rules.CountSheet{Offices: withHeads(1, "张三", 5)}}
+	other := Entry{Count: rules.CountSheet{Offices: withHeads(1, "张 三", 5)}}
 	require.True(t, Sheet{First: &one, Second: &other}.Agreed())
 }
 

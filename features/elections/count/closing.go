@@ -142,7 +142,8 @@ func (b Ballot) ClosesAt() time.Time {
 	last := b.Closes
 	for _, s := range b.Stations {
 		box := b.Box(s.Name)
-		if closes, known := electing.ClosingTime(box.Hours, box.Day); known && box.Day == b.Day && box.State != electing.BoxVoid && closes.After(last) {
+		closes, known := electing.ClosingTime(box.Hours, box.Day)
+		if known && box.Day == b.Day && box.State != electing.BoxVoid && closes.After(last) {
 			last = closes
 		}
 	}

@@ -98,7 +98,9 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
 	void := h.Ballot.voidBoxTurnout(false)
-	issued, returned, stations = void.Issued, void.Returned, len(h.Ballot.VoidStations())
+	issued = void.Issued
+	returned = void.Returned
+	stations = len(h.Ballot.VoidStations())
 	for _, s := range h.Sheets {
 		if !s.Agreed() || h.Ballot.isVoid(s.Station) {
 			continue
@@ -195,12 +197,12 @@ func (s Sheet) Differences() []Difference {
 	var out []Difference
 	for _, f := range a {
 		if n := figureValue(b, f.what); n != f.n {
-			out = append(out, Difference{f.what, f.n, n})
+			out = append(out, Difference{What: f.what, First: f.n, Second: n})
 		}
 	}
 	for _, f := range b {
 		if !slices.ContainsFunc(a, func(o figure) bool { return o.what == f.what }) && f.n != 0 {
-			out = append(out, Difference{f.what, 0, f.n})
+			out = append(out, Difference{What: f.what, First: 0, Second: f.n})
 		}
 	}
 	return slices.DeleteFunc(out, func(d Difference) bool {
@@ -224,13 +226,13 @@ func listFigures(e Entry, known spellings) []figure {
 	all := []figure{{cellTitles[SignedInCell], s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
 	for _, o := range s.Offices {
 		all = append(all,
-			figure{SheetCell{VoidCell, o.Office, ""}.label(), o.Void},
-			figure{SheetCell{BlankCell, o.Office, ""}.label(), o.Blank})
+			figure{SheetCell{Kind: VoidCell, Office: o.Office, Name: ""}.label(), o.Void},
+			figure{SheetCell{Kind: BlankCell, Office: o.Office, Name: ""}.label(), o.Blank})
 		for _, v := range o.Votes {
 			all = append(all,
 				figure{o.Office.Label() + " " + v.Name + " 赞成", v.For},
-				figure{SheetCell{AgainstCell, o.Office, v.Name}.label(), v.Against},
-				figure{SheetCell{AbstainCell, o.Office, v.Name}.label(), v.Abstain})
+				figure{SheetCell{Kind: AgainstCell, Office: o.Office, Name: v.Name}.label(), v.Against},
+				figure{SheetCell{Kind: AbstainCell, Office: o.Office, Name: v.Name}.label(), v.Abstain})
 		}
 	}
 	for _, name := range known.respellAll(e.Women) {

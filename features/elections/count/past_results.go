@@ -18,7 +18,8 @@ func PastCountResults(ctx context.Context, c Activities, call record.PastCall) (
 		return nil, err
 	}
 	var j Judged
-	if at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N }); at >= 0 && ballots[at].Result != nil {
+	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N })
+	if at >= 0 && ballots[at].Result != nil {
 		if j, err = c.CountBallot(ctx, o); err != nil {
 			return nil, err
 		}
@@ -38,7 +39,9 @@ func PastCountResults(ctx context.Context, c Activities, call record.PastCall) (
 	if published != nil {
 		j.Counted = *published
 	}
-	vetted, short, failed := j, j, Judged{Why: call.Subject()}
+	vetted := j
+	short := j
+	failed := Judged{Why: call.Subject()}
 	vetted.Unvetted, short.TooFewCandidates = 1-min(j.Unvetted, 1), !j.TooFewCandidates
 	return []any{j, failed, vetted, short}, nil
 }

@@ -57,8 +57,8 @@ func (e Entry) Figures() []string {
 			against, abstain := FindMissingMarks(o.Office, v.Name, c).Format(v)
 			lines = append(lines, fmt.Sprintf("%s %s：赞成 %d，反对 %s，弃权 %s", o.Office.Label(), v.Name, v.For, against, abstain))
 		}
-		void := e.format(SheetCell{VoidCell, o.Office, ""}, o.Void)
-		blank := e.format(SheetCell{BlankCell, o.Office, ""}, o.Blank)
+		void := e.format(SheetCell{Kind: VoidCell, Office: o.Office, Name: ""}, o.Void)
+		blank := e.format(SheetCell{Kind: BlankCell, Office: o.Office, Name: ""}, o.Blank)
 		lines = append(lines, fmt.Sprintf("%s：无效票 %s，弃权票 %s", o.Office.Label(), void, blank))
 	}
 	if len(e.Women) > 0 {

@@ -61,7 +61,8 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 		r, err := counting.Count(previous, all, b.Election.Barred)
 		return r.Result, err
 	}
-	if most, err := try(true, "", ""); without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
+	most, err := try(true, "", "")
+	if without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
 		return electing.VoidTooFew
 	}
 	if !slices.ContainsFunc(void, func(station string) bool { return !SheetAt(sheets, station).Agreed() }) {

@@ -53,7 +53,10 @@ func Refilling(t *testing.T) *servertest.World {
 	t.Helper()
 	w := OnTheDay(t)
 	form := byelection.Form{Size: 5, Stay: []election.Member{{Name: "甲", Office: rules.Chair, Sex: "male"}}}
-	form.Community, form.Mode, form.Members, form.Day = "0101", rules.AllVoters, 4, calendar.Date{Year: 2027, Month: 5, Day: 30}
+	form.Community = "0101"
+	form.Mode = rules.AllVoters
+	form.Members = 4
+	form.Day = calendar.Date{Year: 2027, Month: 5, Day: 30}
 	facts, err := form.Facts(rules.District{}, calendar.Official(), "槐荫社区", "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, RefillNumber, Files(w, t, byelection.Kind, "BX", form, facts))

@@ -42,7 +42,7 @@ func (c *Activities) ElectorateChanges(ctx context.Context, number string, publi
 		return Changes{}, err
 	}
 	newest := versions[0]
-	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || newest.Version > 1 && newest.At.After(published)}, nil
+	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || (newest.Version > 1 && newest.At.After(published))}, nil
 }
 
 // IsElectorateUnchallenged reports whether a case has a stored roll that can be made final as it was published: nobody has objected to
@@ -72,7 +72,8 @@ func (c *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
 			return err
 		}
-		if _, err := c.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at}); err != nil {
+		_, err = c.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at})
+		if err != nil {
 			return err
 		}
 	}

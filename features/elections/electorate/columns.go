@@ -77,10 +77,16 @@ func rollImportColumns() []table.Column {
 		colSettled: {Head: "到社区居住日期", Kind: table.Day, Max: 30, Note: "本地规定须住满一定时间的，户籍不在本社区的居民填写", Example: "2024-06-01",
 			Also: []string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"}},
 	}
-	id, born, wish := &all[colID], &all[colBorn], &all[colWish]
-	id.Required, id.Note, id.Example = true, "完整的号码先用来核对年龄和重复登记，再隐去出生日期", "990101196103020011"
+	id := &all[colID]
+	born := &all[colBorn]
+	wish := &all[colWish]
+	id.Required = true
+	id.Note = "完整的号码先用来核对年龄和重复登记，再隐去出生日期"
+	id.Example = "990101196103020011"
 	id.Waiver = roll.NoNumbers
-	born.Extra, born.Note, born.Example = false, "证件号码完整的，不用填写", "1961-03-02"
+	born.Extra = false
+	born.Note = "证件号码完整的，不用填写"
+	born.Example = "1961-03-02"
 	all[colFloor].Extra, all[colRoom].Note = true, "每户派代表的，须填写到户"
 	words := wish.Means
 	wish.Means = func(text string) string {
@@ -105,7 +111,9 @@ func isAnyDate(text string) bool {
 // specFor returns the Spec of a roll for an election. The kind of voter is asked for only where it decides who may vote.
 func specFor(o Occasion) table.Spec {
 	s := spec
-	s.Community, s.Everyone, s.Columns = o.Community, o.Mode == rules.AllVoters, slices.Clone(spec.Columns)
+	s.Community = o.Community
+	s.Everyone = o.Mode == rules.AllVoters
+	s.Columns = slices.Clone(spec.Columns)
 	if o.Residence == 0 {
 		s.Columns[colKind].Assume = Local.Label()
 	}

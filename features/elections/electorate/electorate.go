@@ -224,7 +224,7 @@ func Pages(ctx context.Context, r Reader, number string) iter.Seq2[[]Elector, er
 	return func(yield func([]Elector, error) bool) {
 		for after := ""; ; {
 			voters, err := r.RollVoters(ctx, number, Filter{}, after, pageSize)
-			if err == nil && len(voters) == 0 || !yield(voters, err) || err != nil {
+			if (err == nil && len(voters) == 0) || !yield(voters, err) || err != nil {
 				return
 			}
 			after = voters[len(voters)-1].No
@@ -270,7 +270,7 @@ func AssignNumbers(voters []Elector) {
 	}
 	order := make([]place, len(voters))
 	for i, v := range voters {
-		order[i] = place{identity.Order(v.Group), identity.Order(v.Home), i}
+		order[i] = place{group: identity.Order(v.Group), home: identity.Order(v.Home), index: i}
 	}
 	slices.SortFunc(order, func(a, b place) int {
 		return cmp.Or(strings.Compare(a.group, b.group), strings.Compare(a.home, b.home), a.index-b.index)

@@ -48,7 +48,9 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 			return nil, err
 		}
 		for _, v := range voters {
-			name, group, home := NormalizeName(v.Name), identity.FoldName(v.Group), strings.ToLower(v.Home)
+			name := NormalizeName(v.Name)
+			group := identity.FoldName(v.Group)
+			home := strings.ToLower(v.Home)
 			bearers[name]++
 			for i, t := range wanted {
 				switch f := &found[i]; {

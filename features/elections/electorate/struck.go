@@ -39,7 +39,7 @@ func ListStruck(ctx context.Context, r Reader, number string, published time.Tim
 func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
 	meant := slices.DeleteFunc(slices.Clone(struck), func(s Struck) bool {
 		hasNumber, hasName := s.No == electing.RollNumber(o.Voter), identity.SameName(s.Name, o.Who)
-		isMeant := hasNumber && (hasName || !s.IsNumberReused) || o.Voter == "" && hasName
+		isMeant := (hasNumber && (hasName || !s.IsNumberReused)) || (o.Voter == "" && hasName)
 		return !isMeant || s.At.After(o.At)
 	})
 	if len(meant) != 1 {
@@ -53,7 +53,7 @@ func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
 func CountUnheeded(objections []Appeal, struck []Struck, versions []Edition) (n int) {
 	for _, o := range objections {
 		_, isStruck := FindObjector(struck, o)
-		if o.Upheld && (isStruck || len(versions) > 0 && versions[0].At.Before(o.At)) {
+		if o.Upheld && (isStruck || (len(versions) > 0 && versions[0].At.Before(o.At))) {
 			n++
 		}
 	}

@@ -31,7 +31,7 @@ func (c *Composition) Add(t Traits, n int) {
 	for _, f := range []struct {
 		value, counted string
 		is, open       *int
-	}{{t.Sex, female, &c.Women, &c.SexOpen}, {t.Party, member, &c.Party, &c.PartyOpen}, {t.People, minority, &c.Minority, &c.PeopleOpen}} {
+	}{{value: t.Sex, counted: female, is: &c.Women, open: &c.SexOpen}, {value: t.Party, counted: member, is: &c.Party, open: &c.PartyOpen}, {value: t.People, counted: minority, is: &c.Minority, open: &c.PeopleOpen}} {
 		switch f.value {
 		case f.counted:
 			*f.is += n

@@ -149,7 +149,7 @@ func (s Source) listBallotPapers(title string, papers func(election, round) []Ba
 			}
 			for _, p := range e.polls(r) {
 				docs = append(docs, listOnceKnown(e.kase, p.Fact, newBallotDocument(p, title, func() Ballots {
-					return Ballots{e.heading(p.At), p.name, p.day.Start(), r.Election.Mode.Label(), p.over, papers(e, r)}
+					return Ballots{Heading: e.heading(p.At), Round: p.name, Day: p.day.Start(), Voters: r.Election.Mode.Label(), Specimen: p.over, Papers: papers(e, r)}
 				}))...)
 			}
 		}

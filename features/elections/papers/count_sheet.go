@@ -91,7 +91,7 @@ func (s Source) defineCountSheet() document.Kind {
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
 			if pre := e.Preselection; pre.Known() && !pre.Held && e.kase.State.Open() {
 				return listOnceKnown(e.kase, pre.Fact, newDocument("preselection", title+"（预选）", func() CountSheets {
-					return CountSheets{e.heading(pre.At), "预选", []SheetHead{{Rows: tallyRows(e.Election.Voters)}}, sheetOffices(pre.Contests, false)}
+					return CountSheets{Heading: e.heading(pre.At), Round: "预选", Stations: []SheetHead{{Rows: tallyRows(e.Election.Voters)}}, Offices: sheetOffices(pre.Contests, false)}
 				})), nil
 			}
 			r, err := s.currentRound(ctx, e)
@@ -104,8 +104,8 @@ func (s Source) defineCountSheet() document.Kind {
 				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}
 				for _, station := range r.Stations {
 					if r.Box(station.Name).State != electing.BoxVoid {
-						sheets.Stations = append(sheets.Stations, SheetHead{station.Name, r.dayAt(station.Name), station.MobileVoters(), r.BoxNote(station.Name),
-							tallyRows(e.expectedVoters(r, station, groups))})
+						sheets.Stations = append(sheets.Stations, SheetHead{Name: station.Name, Day: r.dayAt(station.Name), Mobile: station.MobileVoters(), Note: r.BoxNote(station.Name),
+							Rows: tallyRows(e.expectedVoters(r, station, groups))})
 					}
 				}
 				return sheets

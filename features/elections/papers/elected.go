@@ -65,7 +65,8 @@ type Succession struct {
 // finalResultFact returns a fact dated at the confirmation of the last result, if that result is valid and requires no further
 // ballot. Otherwise it returns an undated fact that says what is awaited.
 func finalResultFact(all []confirmedResult) electing.Fact {
-	if n := len(all); n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
+	n := len(all)
+	if n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
 	}
 	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果以后"}
@@ -75,7 +76,8 @@ func finalResultFact(all []confirmedResult) electing.Fact {
 // at selects only the names of the community and the street.
 func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
-	c.Body, c.Term = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term), "任期"+formatYearsInChinese(e.Figures["term"])
+	c.Body = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term)
+	c.Term = "任期" + formatYearsInChinese(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
 	}
@@ -179,9 +181,13 @@ func (e election) describeTrueWinner(all []confirmedResult, seat rules.Seated, r
 // describeWinner returns a winner's personal details, and the day and votes of the deciding ballot among the results in all.
 func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elected {
 	m := Elected{Name: seat.Name, Office: officeLabel(seat.Office)}
-	if at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) }); at >= 0 {
+	at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) })
+	if at >= 0 {
 		p := e.People[at]
-		m.Sex, m.Born, m.Education, m.Party = p.Sex, p.Born, p.Education, p.Party
+		m.Sex = p.Sex
+		m.Born = p.Born
+		m.Education = p.Education
+		m.Party = p.Party
 	} else if electing.HasName(all[len(all)-1].result.Women, seat.Name) {
 		m.Sex = "女"
 	}
@@ -194,8 +200,11 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 			continue
 		}
 		for _, o := range a.result.Sheet.Offices {
-			if at := slices.IndexFunc(o.Votes, func(v rules.Votes) bool { return identity.SameName(v.Name, seat.Name) }); o.Office == seat.Office && at >= 0 {
-				m.Day, m.Round, m.Votes = a.ballot.LastDay().Start(), a.ballot.Kind.Title(), o.Votes[at].For
+			at := slices.IndexFunc(o.Votes, func(v rules.Votes) bool { return identity.SameName(v.Name, seat.Name) })
+			if o.Office == seat.Office && at >= 0 {
+				m.Day = a.ballot.LastDay().Start()
+				m.Round = a.ballot.Kind.Title()
+				m.Votes = o.Votes[at].For
 				m.WriteIn = !slices.ContainsFunc(a.ballot.Election.Contests, func(c rules.Contest) bool {
 					return c.Office == seat.Office && electing.HasName(c.Candidates, seat.Name)
 				})
@@ -252,7 +261,7 @@ func standingResultFact(e election, all []confirmedResult) electing.Fact {
 	if !e.kase.State.Open() && !e.Filed.Known() { // the case was ended before its result counted
 		return electing.Fact{}
 	}
-	if n := len(all); e.Counting || n > 0 && e.isBeingRecounted(all[n-1].ballot) {
+	if n := len(all); e.Counting || (n > 0 && e.isBeingRecounted(all[n-1].ballot)) {
 		return finalResultFact(nil)
 	}
 	return finalResultFact(all)

@@ -38,7 +38,7 @@ const signatureLines = 15
 
 // nominations returns the template data of the nominees' nomination forms. The heading uses the name that the community had at time at.
 func (e election) nominations(at time.Time, nominees ...Nominee) Nominations {
-	return Nominations{e.heading(at), electing.FormatSeats(e.Election.Contests), e.Figures["nominators"], nominees}
+	return Nominations{Heading: e.heading(at), Seats: electing.FormatSeats(e.Election.Contests), Least: e.Figures["nominators"], Nominees: nominees}
 }
 
 func newNominee(p electing.Person) Nominee {
@@ -51,7 +51,7 @@ func newNominee(p electing.Person) Nominee {
 }
 
 func sampleNominations(n Nominee) Nominations {
-	return Nominations{sampleHeading(), "主任 1 人、副主任 1 人、委员 3 人", 10, []Nominee{n}}
+	return Nominations{Heading: sampleHeading(), Seats: "主任 1 人、副主任 1 人、委员 3 人", Least: 10, Nominees: []Nominee{n}}
 }
 
 func (s Source) defineBlankNomination() document.Kind {

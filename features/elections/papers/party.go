@@ -103,7 +103,7 @@ func (s Source) definePartyVoteDocument(key, title string, noArchive bool) docum
 					if v.id == "blank" {
 						return PartyBallot{PartyHeading: e.heading(v.At), BallotOffice: ballotOffice("", v.contest, "", 0)}
 					}
-					return PartyBallot{e.heading(v.At), v.name, ballotOffice(label, v.contest, byStrokes, v.writeIns), v.writeIns > 0}
+					return PartyBallot{PartyHeading: e.heading(v.At), Round: v.name, BallotOffice: ballotOffice(label, v.contest, byStrokes, v.writeIns), OpenToOthers: v.writeIns > 0}
 				}))...)
 			}
 			return docs
@@ -160,7 +160,7 @@ type PartyLine struct {
 
 func (s Source) definePartyReport() document.Kind {
 	sample := PartyReport{PartyHeading: partyHeading("示例社区", 7), Superior: "示例街道党工委", Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}, Count: 1,
-		Meetings: []PartyMeeting{{sampleDay(), 40, 36, 36, 36, []PartyRound{{"第一次投票", []PartyLine{{"示例-丁一", 30, false}, {"示例-王槐", 6, false}}}}}},
+		Meetings: []PartyMeeting{{Held: sampleDay(), Due: 40, Present: 36, Issued: 36, Returned: 36, Rounds: []PartyRound{{"第一次投票", []PartyLine{{Name: "示例-丁一", For: 30, WriteIn: false}, {Name: "示例-王槐", For: 6, WriteIn: false}}}}}},
 		Members:  []string{"示例-丁一"}, Secretary: "示例-丁一"}
 	return definePartyDocument(s, document.Spec[PartyReport]{Key: "party.report", Title: "党组织选举结果的报告", Template: mustReadTemplate("party_report"), Sample: sample},
 		func(e partyElection) []document.Document[PartyReport] {
@@ -178,7 +178,7 @@ func (e partyElection) report() PartyReport {
 		for _, vote := range m.Rounds {
 			round := PartyRound{Title: vote.Title}
 			for _, v := range vote.Votes {
-				round.Votes = append(round.Votes, PartyLine{v.Name, v.For, !slices.Contains(e.Candidates, v.Name)})
+				round.Votes = append(round.Votes, PartyLine{Name: v.Name, For: v.For, WriteIn: !slices.Contains(e.Candidates, v.Name)})
 			}
 			slices.SortStableFunc(round.Votes, func(a, b PartyLine) int { return cmp.Or(cmp.Compare(b.For, a.For), strokes.Compare(a.Name, b.Name)) })
 			meeting.Rounds = append(meeting.Rounds, round)

@@ -55,7 +55,7 @@ func (e partyElection) listRequests() (docs []document.Document[PartyLetter]) {
 	add := func(id, title string, fact electing.Fact, text string) {
 		docs = append(docs, listOnceKnown(e.kase, fact, newDocument(id, title, func() PartyLetter {
 			heading := e.heading(fact.At)
-			return PartyLetter{heading, title, e.superiorName(fact.At), []string{text, "妥否，请批示。"}, heading.Organisation}
+			return PartyLetter{PartyHeading: heading, Title: title, To: e.superiorName(fact.At), Paragraphs: []string{text, "妥否，请批示。"}, From: heading.Organisation}
 		}))...)
 	}
 	add("election", "关于召开党员大会进行换届选举的请示", e.Requested, fmt.Sprintf(
@@ -74,7 +74,7 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 		}
 		docs = append(docs, listOnceKnown(e.kase, reply.Fact, newDocument(id, title, func() PartyLetter {
 			heading := e.heading(reply.At)
-			return PartyLetter{heading, title, heading.Organisation, append(paragraphs, "此复。"), e.superiorName(reply.At)}
+			return PartyLetter{PartyHeading: heading, Title: title, To: heading.Organisation, Paragraphs: append(paragraphs, "此复。"), From: e.superiorName(reply.At)}
 		}))...)
 	}
 	decision := "暂不换届。"

@@ -20,13 +20,13 @@ type ProxyForm struct {
 
 func (s Source) defineProxyForm() document.Kind {
 	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: electionKinds(), Template: mustReadTemplate("proxy_form"),
-		NoArchive: true, Sample: ProxyForm{sampleHeading(), sampleDay(), 3},
+		NoArchive: true, Sample: ProxyForm{Heading: sampleHeading(), Day: sampleDay(), Most: 3},
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyForm], error) {
 			if e.ProxyList == (electing.Fact{}) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
 				return nil, nil
 			}
 			return listOnceKnown(e.kase, e.Seats, newDocument("", "", func() ProxyForm {
-				return ProxyForm{e.heading(e.Seats.At), e.Day.Start(), e.Figures["proxies_most"]}
+				return ProxyForm{Heading: e.heading(e.Seats.At), Day: e.Day.Start(), Most: e.Figures["proxies_most"]}
 			})), nil
 		})})
 }
@@ -83,7 +83,7 @@ func (s Source) defineProxyCards() document.Kind {
 	const title = "委托投票证"
 	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("proxy_cards"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: ProxyCards{sampleHeading(), sampleDay(), []ProxyCard{{"001", "示例-林二", "00002", "示例-陈一", "00001", "第一投票站"}}},
+		Sample: ProxyCards{Heading: sampleHeading(), Day: sampleDay(), Cards: []ProxyCard{{Serial: "001", Voter: "示例-林二", VoterNo: "00002", Agent: "示例-陈一", AgentNo: "00001", Station: "第一投票站"}}},
 		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[ProxyCards], error) {
 			over := !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{})
 			if over && len(e.Proxies) > 0 && len(e.Counts) > 0 {
@@ -93,7 +93,7 @@ func (s Source) defineProxyCards() document.Kind {
 			if err != nil {
 				return nil, err
 			}
-			if over || e.ProxyList.Known() && len(e.Proxies) == 0 {
+			if over || (e.ProxyList.Known() && len(e.Proxies) == 0) {
 				return nil, nil
 			}
 			return listOnceKnown(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {
@@ -112,7 +112,7 @@ func (s Source) defineProxyCards() document.Kind {
 					if meant := roll.Find(p.Voter, p.VoterNo); len(meant) == 1 {
 						own, _ = electing.StationOf(e.Places, meant[0].Group)
 					}
-					cards.Cards = append(cards.Cards, ProxyCard{fmt.Sprintf("%03d", i+1), p.Voter, p.VoterNo, p.Agent, p.AgentNo, own.Name})
+					cards.Cards = append(cards.Cards, ProxyCard{Serial: fmt.Sprintf("%03d", i+1), Voter: p.Voter, VoterNo: p.VoterNo, Agent: p.Agent, AgentNo: p.AgentNo, Station: own.Name})
 				}
 				return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
 			}}), nil

@@ -150,8 +150,10 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 		if b.BoxNote(station.Name) != "" {
 			line.Note = map[electing.BoxState]string{electing.BoxVoid: "票箱作废，", electing.BoxRepolled: "重新投票，"}[b.Box(station.Name).State] + "见说明"
 		}
-		if at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() }); at >= 0 {
-			line.Issued, line.Returned = fmt.Sprint(sheets[at].First.Count.Issued), fmt.Sprint(sheets[at].First.Count.Returned)
+		at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() })
+		if at >= 0 {
+			line.Issued = fmt.Sprint(sheets[at].First.Count.Issued)
+			line.Returned = fmt.Sprint(sheets[at].First.Count.Returned)
 			line.Note = cmp.Or(line.Note, b.WhyLeftOut(sheets[at]))
 		}
 		r.Stations = append(r.Stations, line)
@@ -202,7 +204,8 @@ func (a confirmedResult) describeTurnout() string {
 func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings, counted []rules.CountSheet) ReportOffice {
 	contest := slicex.First(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
 	decided := slicex.First(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office })
-	out, wins := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}, "当选"
+	out := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}
+	wins := "当选"
 	if o.Office == rules.Recalled {
 		out.Label, wins = "罢免（赞成即同意罢免）", "罢免通过"
 	}
@@ -234,7 +237,7 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Ruli
 		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
 		against, abstain := count.FindMissingMarks(o.Office, v.Name, counted...).Format(v)
-		out.Votes = append(out.Votes, ReportLine{v.Name, v.For, against, abstain, strings.Join(notes, "，")})
+		out.Votes = append(out.Votes, ReportLine{Name: v.Name, For: v.For, Against: against, Abstain: abstain, Note: strings.Join(notes, "，")})
 	}
 	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
 	return out
@@ -307,7 +310,7 @@ func officeLabel(o rules.Office) string {
 
 func sampleReport() Report {
 	return Report{Heading: sampleHeading(), Title: "选举结果报告单", Day: sampleDay(), Mode: rules.AllVoters.Label(), Voters: 1000, Issued: 850, Returned: 850,
-		Turnout: "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", Stations: []ReportStation{{"第一投票站", "850", "850", ""}},
-		Offices: []ReportOffice{{"主任（应选 1 人）", "当选至少须 426 票", 4, 6, []ReportLine{{"示例-丁一", 600, "200", "40", "当选"}, {"示例-王槐", 240, "560", "40", ""}}}},
+		Turnout: "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", Stations: []ReportStation{{Name: "第一投票站", Issued: "850", Returned: "850", Note: ""}},
+		Offices: []ReportOffice{{Label: "主任（应选 1 人）", Need: "当选至少须 426 票", Void: 4, Blank: 6, Votes: []ReportLine{{Name: "示例-丁一", For: 600, Against: "200", Abstain: "40", Note: "当选"}, {Name: "示例-王槐", For: 240, Against: "560", Abstain: "40", Note: ""}}}},
 		Outcome: "主任应选 1 人：示例-丁一当选。", Seated: "主任示例-丁一"}
 }

@@ -54,14 +54,14 @@ type poll struct {
 
 // polls returns one poll for r's voting day and one for each station that votes again; each poll gets distinguishable ballot papers.
 func (e election) polls(r round) []poll {
-	all := []poll{{r.Fact, r.id(), r.name(), r.Day, r.over}}
+	all := []poll{{Fact: r.Fact, id: r.id(), name: r.name(), day: r.Day, over: r.over}}
 	for i, station := range r.Stations {
 		if r.Box(station.Name).State != electing.BoxRepolled {
 			continue
 		}
 		decided := r.LatestDecision(station.Name, electing.Repoll)
-		all = append(all, poll{electing.Fact{At: decided.At}, fmt.Sprintf("%d-%d", r.N, i+1), strings.TrimPrefix(r.name()+"，"+station.Name+"重新投票", "，"),
-			decided.Day, r.over && !e.isBeingRecounted(r)})
+		all = append(all, poll{Fact: electing.Fact{At: decided.At}, id: fmt.Sprintf("%d-%d", r.N, i+1), name: strings.TrimPrefix(r.name()+"，"+station.Name+"重新投票", "，"),
+			day: decided.Day, over: r.over && !e.isBeingRecounted(r)})
 	}
 	return all
 }
@@ -84,7 +84,7 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 		}
 		all = append(all, r)
 	}
-	if n := len(all); n > 0 && !all[n-1].over || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
+	if n := len(all); (n > 0 && !all[n-1].over) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
 		return all, nil
 	}
 	next := round{Fact: e.Coming.Fact}
@@ -116,7 +116,7 @@ func (s Source) loadStations(ctx context.Context, e election) ([]electing.Statio
 func (s Source) currentRound(ctx context.Context, e election) (round, error) {
 	all, err := s.loadRounds(ctx, e)
 	for _, r := range slices.Backward(all) {
-		if r.N > 0 && (e.Counting && e.kase.State.Open() || e.isBeingRecounted(r)) {
+		if r.N > 0 && ((e.Counting && e.kase.State.Open()) || e.isBeingRecounted(r)) {
 			return r, err
 		}
 	}

@@ -35,7 +35,7 @@ type SummaryLine struct {
 // defineSummary defines the report on a programme. Until the street has concluded it, it is a draft with the results so far.
 func (s Source) defineSummary() document.Kind {
 	sample := ProgrammeSummary{Title: "示例街道 2026 年社区“两委”换届工作", Street: "示例街道", Totals: "1 个社区换届党组织，1 个已经选出。",
-		Elections: []SummaryLine{{"示例社区", "党组织", "2026年10月16日", "37/46", "应选 3 人，当选 1 人", "示例-丁一（书记）"}}}
+		Elections: []SummaryLine{{Community: "示例社区", Body: "党组织", Day: "2026年10月16日", Turnout: "37/46", State: "应选 3 人，当选 1 人", Members: "示例-丁一（书记）"}}}
 	list := func(ctx context.Context, c document.Case) ([]document.Document[ProgrammeSummary], error) {
 		summarize := s.Hooks[c.Kind].Summary
 		if summarize == nil {

@@ -152,7 +152,7 @@ func (s Source) defineVoterCards() document.Kind {
 	const title = "选民证"
 	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("voter_cards"),
 		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: VoterCards{sampleHeading(), title, sampleDay(), "8:00 至 17:00", formatPlaces(samplePlaces()), groupVoters(sampleVoters(), samplePlaces())},
+		Sample: VoterCards{Heading: sampleHeading(), Title: title, Day: sampleDay(), Hours: "8:00 至 17:00", Places: formatPlaces(samplePlaces()), Groups: groupVoters(sampleVoters(), samplePlaces())},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
 			ready, err := s.factOnceRollSettled(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
@@ -168,7 +168,7 @@ func (s Source) defineVoterCards() document.Kind {
 					voters = make([]Voter, cardsOnPage)
 				}
 				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
-				return VoterCards{e.heading(ready.At), title + holder, day.Start(), e.Hours, formatPlaces(e.Places), groupCards(voters, e.Places)}, err
+				return VoterCards{Heading: e.heading(ready.At), Title: title + holder, Day: day.Start(), Hours: e.Hours, Places: formatPlaces(e.Places), Groups: groupCards(voters, e.Places)}, err
 			}}), err
 		})})
 }
@@ -305,5 +305,5 @@ func samplePlaces() []electing.Place {
 }
 
 func sampleVoters() []Voter {
-	return []Voter{{"00001", "示例-陈一", "1组", "3-1-201", ""}, {"00002", "示例-林二", "1组", "3-1-202", "示例-陈一（00001）"}, {"00003", "示例-吴四", "2组", "5-2-102", ""}}
+	return []Voter{{No: "00001", Name: "示例-陈一", Group: "1组", Home: "3-1-201", Agent: ""}, {No: "00002", Name: "示例-林二", Group: "1组", Home: "3-1-202", Agent: "示例-陈一（00001）"}, {No: "00003", Name: "示例-吴四", Group: "2组", Home: "5-2-102", Agent: ""}}
 }

@@ -53,7 +53,7 @@ func (r *Reader) knownSheets(ctx context.Context, number string, b count.Ballot)
 		}
 		repoll := b.LatestDecision(row.Station, electing.Repoll)
 		switch at := slices.IndexFunc(sheets, func(o count.Sheet) bool { return o.Station == row.Station }); {
-		case row.Round != b.Round && (!s.Agreed() || repoll.Measure != "" && row.Round <= repoll.Round):
+		case row.Round != b.Round && (!s.Agreed() || (repoll.Measure != "" && row.Round <= repoll.Round)):
 		case at < 0:
 			sheets = append(sheets, s)
 		case s.Agreed():

@@ -115,7 +115,8 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 			all[row.CaseNumber] = count.Held{Ballot: standing[len(standing)-1]}
 		}
 		var sheets []sheetRow
-		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, station").Find(&sheets).Error; err != nil {
+		err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, station").Find(&sheets).Error
+		if err != nil {
 			return nil, fmt.Errorf("read the count sheets: %w", err)
 		}
 		for _, row := range sheets {

@@ -19,7 +19,8 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 	var last voterRow
 	for {
 		var rows []voterRow
-		if err := tx.Where("case_number = ? AND (no, since) > (?, ?)", number, last.No, last.Since).Order("no, since").Limit(batchSize).Find(&rows).Error; err != nil {
+		err := tx.Where("case_number = ? AND (no, since) > (?, ?)", number, last.No, last.Since).Order("no, since").Limit(batchSize).Find(&rows).Error
+		if err != nil {
 			return fmt.Errorf("read the voters: %w", err)
 		}
 		if len(rows) == 0 {

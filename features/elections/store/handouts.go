@@ -37,7 +37,8 @@ func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters
 	all := map[string]electorate.Handout{}
 	for piece := range db.Pieces(voters) {
 		var rows []handoutRow
-		if err := r.db.Read(ctx).Where("case_number = ? AND ballot = ? AND no IN ? AND back_at = 0", number, ballot, piece).Find(&rows).Error; err != nil {
+		err := r.db.Read(ctx).Where("case_number = ? AND ballot = ? AND no IN ? AND back_at = 0", number, ballot, piece).Find(&rows).Error
+		if err != nil {
 			return nil, fmt.Errorf("read who has collected a ballot paper: %w", err)
 		}
 		for _, row := range rows {
@@ -56,7 +57,8 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 		return electorate.Attendance{}, fmt.Errorf("count the ballot papers that were collected: %w", err)
 	}
 	var last handoutRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND ballot = ?", number, ballot).Order("version DESC").Limit(1).Find(&last).Error; err != nil {
+	err = r.db.Read(ctx).Where("case_number = ? AND ballot = ?", number, ballot).Order("version DESC").Limit(1).Find(&last).Error
+	if err != nil {
 		return electorate.Attendance{}, fmt.Errorf("read the roll of a ballot: %w", err)
 	}
 	roll := r.db.Read(ctx).Where("case_number = ? AND until = 0", number)

@@ -85,7 +85,8 @@ func (r *Reader) Discarded(ctx context.Context, number string, ballot int, voter
 
 func readDiscarded(tx *gorm.DB, number string, ballot int, voters []string) (map[string]string, error) {
 	var rows []handoutRow
-	if err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?", number, ballot, voters, discardedBy+"%").Find(&rows).Error; err != nil {
+	err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?", number, ballot, voters, discardedBy+"%").Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the discarded ballot papers: %w", err)
 	}
 	return slicex.Index(rows, func(row handoutRow) (string, string) { return row.No, row.Station }), nil

@@ -81,7 +81,10 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
 			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, electorate.CodeObjection, "申诉")
 		}
-		old.Answer, old.Upheld, old.Answered, old.By = o.Answer, o.Upheld, db.CleanPtr(o.Answered), o.By
+		old.Answer = o.Answer
+		old.Upheld = o.Upheld
+		old.Answered = db.CleanPtr(o.Answered)
+		old.By = o.By
 		row.Answered = true
 		if row.Body, err = people.Seal(row.encryptionLabel(), old); err != nil {
 			return err

@@ -30,7 +30,7 @@ func addSheetVersion(tx *gorm.DB, s sheetRow) error {
 	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", s.CaseNumber, s.N, s.Round, s.Station).
 		Order("version DESC").Limit(1).Find(&last).Error
 	if err == nil && last.Body != s.Body {
-		err = tx.Create(&sheetVersionRow{s.CaseNumber, s.N, s.Round, s.Station, last.Version + 1, s.Body}).Error
+		err = tx.Create(&sheetVersionRow{CaseNumber: s.CaseNumber, N: s.N, Round: s.Round, Station: s.Station, Version: last.Version + 1, Body: s.Body}).Error
 	}
 	return db.Wrap(err, "keep the reading")
 }
@@ -38,11 +38,13 @@ func addSheetVersion(tx *gorm.DB, s sheetRow) error {
 // CountReadings returns every entry that was made for a ballot, by round and station, oldest first.
 func (r *Reader) CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error) {
 	var sheets []sheetRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Order("round, station").Find(&sheets).Error; err != nil {
+	err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Order("round, station").Find(&sheets).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the count sheets: %w", err)
 	}
 	var rows []sheetVersionRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Order("version").Find(&rows).Error; err != nil {
+	err = r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Order("version").Find(&rows).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the versions of count sheets: %w", err)
 	}
 	var all []count.Reading

@@ -20,7 +20,8 @@ func (w *Writer) ChangeBallot(ctx context.Context, number string, n int, f func(
 func startRecount(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
 	var kept []sheetRow
 	if len(stations) > 0 {
-		if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station NOT IN ?", number, b.N, b.Round, stations).Find(&kept).Error; err != nil {
+		err := tx.Where("case_number = ? AND n = ? AND round = ? AND station NOT IN ?", number, b.N, b.Round, stations).Find(&kept).Error
+		if err != nil {
 			return fmt.Errorf("read the count sheets: %w", err)
 		}
 	}
@@ -32,7 +33,8 @@ func startRecount(tx *gorm.DB, number string, b *count.Ballot, stations []string
 // restoreSheet copies the count sheet that has key's primary key, if it exists, to the given count round, and sets Kept on the copy.
 func restoreSheet(tx *gorm.DB, key sheetRow, round int) error {
 	var rows []sheetRow
-	if err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error; err != nil {
+	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error
+	if err != nil {
 		return fmt.Errorf("read the count sheet: %w", err)
 	}
 	return copySheetsToRound(tx, rows, round)

@@ -50,7 +50,7 @@ func findMissingPeople(rows []voterRow) (missing []voterRow) {
 	seen := map[string][]electorate.Prints{} // by each of the two digests
 	isNew := func(row voterRow) bool {
 		p := electorate.Prints{Number: row.Number, Shown: row.Shown}
-		known := slices.ContainsFunc(seen[p.Shown], p.Same) || p.Number != "" && len(seen[p.Number]) > 0
+		known := slices.ContainsFunc(seen[p.Shown], p.Same) || (p.Number != "" && len(seen[p.Number]) > 0)
 		seen[p.Shown], seen[p.Number] = append(seen[p.Shown], p), append(seen[p.Number], p)
 		return !known
 	}

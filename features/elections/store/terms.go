@@ -94,7 +94,11 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 			continue
 		}
 		t := elections[u.Code]
-		t.Community, t.Name, t.Street, t.Path, t.Kind = u.Code, u.Name, u.Parent, u.Path, kind
+		t.Community = u.Code
+		t.Name = u.Name
+		t.Street = u.Parent
+		t.Path = u.Path
+		t.Kind = kind
 		if err := kept[u.Code].copyTo(&t); err != nil {
 			return nil, fmt.Errorf("the term of %s: %w", u.Code, err)
 		}
@@ -200,7 +204,8 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 	}
 	before := slicex.Index(known, func(row termRow) (string, string) { return row.Community, row.Ends })
 	var units []struct{ Code, Name, Parent, Path string }
-	if err := tx.Table("units").Select("code, name, parent, path").Where("code IN ?", codes).Order("path").Find(&units).Error; err != nil {
+	err := tx.Table("units").Select("code, name, parent, path").Where("code IN ?", codes).Order("path").Find(&units).Error
+	if err != nil {
 		return nil, fmt.Errorf("read the communities: %w", err)
 	}
 	var auditEntries []record.AuditEntry

@@ -21,7 +21,8 @@ import (
 func electionOf(t *testing.T, b bundle, community string, end procedure.CaseState, votes ...count.Ballot) string {
 	t.Helper()
 	f := storetest.Filing("election of " + community + string(end))
-	f.Prefix, f.Form = "XJ", json.RawMessage(`{"community":"`+community+`","term":7,"day":"2026-10-01","chooser":"representatives"}`)
+	f.Prefix = "XJ"
+	f.Form = json.RawMessage(`{"community":"` + community + `","term":7,"day":"2026-10-01","chooser":"representatives"}`)
 	f.Command.Filing.Kind = election.Kind
 	c, _, err := b.StartCase(t.Context(), f)
 	require.NoError(t, err)

@@ -65,9 +65,12 @@ func (w *Writer) BringElectorate(ctx context.Context, number string, p electorat
 			v, err = latest.version()
 			return err
 		}
-		row.District, row.Community, row.Day = p.District, p.Community, p.Day
+		row.District = p.District
+		row.Community = p.Community
+		row.Day = p.Day
 		v.Version = row.Version + 1
-		if err := tx.Model(&voterRow{}).Where("case_number = ? AND until = 0", number).Update("until", v.Version).Error; err != nil {
+		err = tx.Model(&voterRow{}).Where("case_number = ? AND until = 0", number).Update("until", v.Version).Error
+		if err != nil {
 			return fmt.Errorf("end the former version: %w", err)
 		}
 		people, err := w.rolls.Roll(tx, number)
@@ -128,7 +131,8 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 		v.Version = row.Version + 1
 		for _, no := range strike {
 			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).Update("until", v.Version)
-			if err := db.RequireChange(done, "strike a voter off", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no)); err != nil {
+			err := db.RequireChange(done, "strike a voter off", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no))
+			if err != nil {
 				return err
 			}
 		}

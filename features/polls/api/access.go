@@ -144,7 +144,7 @@ func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.Tak
 // hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if p.Hidden is set, also before
 // the close. A hidden poll that was voided without a result stays secret; otherwise a user could end a vote to read its choices.
 func hidesChoices(p ballot.Poll) bool {
-	return p.Entering || p.Hidden && (isRunning(p) || p.State == ballot.Void && p.Result == nil)
+	return p.Entering || (p.Hidden && (isRunning(p) || (p.State == ballot.Void && p.Result == nil)))
 }
 
 // isPrintable reports whether letters and ballot papers may be printed: the roll is frozen, and the vote is held here and not over.

@@ -57,8 +57,8 @@ func publicBars(r ballot.Result) []ResultBar {
 		default:
 			area.Tests = append(area.Tests, newBarTest(t, r.Totals))
 			area.Parts = []BarPart{
-				{"cast", "参与表决", formatArea(t.Left), formatBarShare(0, all), formatBarShare(t.Left, all)},
-				{"silent", "未参与", formatArea(all - t.Left), formatBarShare(t.Left, all), formatBarShare(all-t.Left, all)},
+				{Part: "cast", Name: "参与表决", Amount: formatArea(t.Left), From: formatBarShare(0, all), Length: formatBarShare(t.Left, all)},
+				{Part: "silent", Name: "未参与", Amount: formatArea(all - t.Left), From: formatBarShare(t.Left, all), Length: formatBarShare(all-t.Left, all)},
 			}
 		}
 	}
@@ -84,7 +84,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	}
 	all, drawn := m.In(t.All), int64(0)
 	add := func(part, name string, n int64) {
-		b.Parts = append(b.Parts, BarPart{part, name, amount(n), formatBarShare(drawn, all), formatBarShare(n, all)})
+		b.Parts = append(b.Parts, BarPart{Part: part, Name: name, Amount: amount(n), From: formatBarShare(drawn, all), Length: formatBarShare(n, all)})
 		drawn += n
 	}
 	add("yes", "同意", m.In(t.Yes))

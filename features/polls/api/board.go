@@ -58,7 +58,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 			return nil, err
 		}
 	}
-	stands := pollStanding{p, totals, channels}
+	stands := pollStanding{poll: p, totals: totals, channels: channels}
 	stands.poll.Hidden = p.Hidden || b.Secrecy.Restricted
 	if b.Forecast, err = stands.forecast(); err != nil {
 		return nil, err
@@ -166,7 +166,9 @@ func (h *Handlers) loadCells(ctx context.Context, p ballot.Poll, readsChoices bo
 }
 
 func clearChoices(c *ballot.Cell) {
-	c.Yes, c.No, c.Abstain = rules.Weight{}, rules.Weight{}, rules.Weight{}
+	c.Yes = rules.Weight{}
+	c.No = rules.Weight{}
+	c.Abstain = rules.Weight{}
 }
 
 // suppressSmallCells hides the choices of cells with fewer than SmallCell ballots, because those who visit the

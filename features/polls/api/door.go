@@ -62,7 +62,7 @@ func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView
 		return nil, err
 	}
 	for _, s := range sheets {
-		if nextDoorEnterer(s.Sheet) == me || s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me {
+		if nextDoorEnterer(s.Sheet) == me || (s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me) {
 			v.Waiting = append(v.Waiting, s.Voter)
 		}
 	}
@@ -102,7 +102,7 @@ func (h *Handlers) loadPostsAndNamed(ctx context.Context, m loadedPoll, named []
 		}
 		for _, u := range users {
 			listed := slices.ContainsFunc(witnesses, func(w record.User) bool { return w.ID == u.ID })
-			if !listed && (f.ID != "" && h.holdsPost(u, access.AnyPost) || h.holdsPost(u, enters)) {
+			if !listed && ((f.ID != "" && h.holdsPost(u, access.AnyPost)) || h.holdsPost(u, enters)) {
 				witnesses = append(witnesses, u)
 			}
 		}
@@ -162,7 +162,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 // If several possible witnesses have that name, it returns an Actor with the name and no account.
 func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) (procedure.Actor, error) {
 	named := func(u record.User) bool {
-		return u.ID == in.WitnessUser || in.WitnessUser == "" && u.Name == in.Witness
+		return u.ID == in.WitnessUser || (in.WitnessUser == "" && u.Name == in.Witness)
 	}
 	if named(access.From(ctx).User) {
 		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不能是录入人自己。")

@@ -30,7 +30,7 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awai
 			return nil, nil
 		}
 		kase, err := h.Reader.Case(ctx, access.Everything, p.Number)
-		if procedure.IsNotFound(err) || err == nil && !kase.State.Open() {
+		if procedure.IsNotFound(err) || (err == nil && !kase.State.Open()) {
 			return nil, nil
 		}
 		if err != nil {

@@ -36,7 +36,7 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 // is true, it blanks them in all entries, counted or not.
 func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
-		if e == nil || !hidden && (s.State == ballot.SheetCounted || e.By == user) {
+		if e == nil || (!hidden && (s.State == ballot.SheetCounted || e.By == user)) {
 			return e
 		}
 		covered := *e
@@ -140,7 +140,8 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[Certifie
 		}
 	}
 	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
-	if err := h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error { return h.Store.SaveCertified(ctx, in.Number, c) }); err != nil {
+	err = h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error { return h.Store.SaveCertified(ctx, in.Number, c) })
+	if err != nil {
 		return nil, err
 	}
 	p, err := h.Store.Poll(ctx, in.Number)

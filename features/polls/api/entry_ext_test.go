@@ -204,7 +204,8 @@ func TestRollQuestions(t *testing.T) {
 	w := pollstest.NewVoting(t)
 	w.Prepare()
 	n := "/polls/" + servertest.PollNumber + "/roll"
-	c, content := w.As("director"), []byte("住宅和车位\n编号,楼栋,建筑面积（平方米）,面积来源,业主姓名,证件号码\n1-1-101,1,80.00,登记簿,示例-业主甲,990101********0015\n")
+	c := w.As("director")
+	content := []byte("住宅和车位\n编号,楼栋,建筑面积（平方米）,面积来源,业主姓名,证件号码\n1-1-101,1,80.00,登记簿,示例-业主甲,990101********0015\n")
 	check := func(fields map[string]string) pollapi.RollReport {
 		return servertest.Read[pollapi.RollReport](t, c.Roll(n+"/check", "清册.csv", content, fields))
 	}

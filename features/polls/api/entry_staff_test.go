@@ -19,7 +19,9 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 	person := func(id string, posts ...procedure.Holder) enterer {
 		return enterer{User: record.User{ID: id}, posts: posts, byName: byName(id)}
 	}
-	director, both, street := person("first", directors), person("first", directors, secretaries), person("street", office)
+	director := person("first", directors)
+	both := person("first", directors, secretaries)
+	street := person("street", office)
 	canvasser, typist := person("canvasser"), person("typist")
 	canvasser.door, typist.paper = true, true
 	paper := ballot.Sheet{State: ballot.SheetOnce, First: &ballot.Entry{By: "first"}}
@@ -32,14 +34,14 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 		sheet  ballot.Sheet
 		want   procedure.Holder
 	}{
-		"another post of the unit":      {[]enterer{canvasser, street, director, person("secretary", secretaries)}, paper, secretaries},
-		"no task for one only named":    {[]enterer{director, person("secretary", secretaries), typist}, paper, secretaries},
-		"a colleague in the same post":  {[]enterer{director, person("colleague", directors)}, paper, byName("colleague")},
-		"the secretary is the director": {[]enterer{canvasser, street, both}, paper, office},
-		"nobody else has an account":    {[]enterer{both}, paper, office},
-		"the witness at the door":       {[]enterer{director, typist, canvasser}, door, office},
-		"that witness has left":         {[]enterer{person("first", secretaries), typist}, door, directors},
-		"both enter anew":               {[]enterer{street, director, typist}, different, directors},
+		"another post of the unit":      {people: []enterer{canvasser, street, director, person("secretary", secretaries)}, sheet: paper, want: secretaries},
+		"no task for one only named":    {people: []enterer{director, person("secretary", secretaries), typist}, sheet: paper, want: secretaries},
+		"a colleague in the same post":  {people: []enterer{director, person("colleague", directors)}, sheet: paper, want: byName("colleague")},
+		"the secretary is the director": {people: []enterer{canvasser, street, both}, sheet: paper, want: office},
+		"nobody else has an account":    {people: []enterer{both}, sheet: paper, want: office},
+		"the witness at the door":       {people: []enterer{director, typist, canvasser}, sheet: door, want: office},
+		"that witness has left":         {people: []enterer{person("first", secretaries), typist}, sheet: door, want: directors},
+		"both enter anew":               {people: []enterer{street, director, typist}, sheet: different, want: directors},
 	} {
 		staff := entryStaff{people: row.people, organiser: directors, street: office,
 			roles: []procedure.Role{procedure.Witness, directors.Role, secretaries.Role, office.Role}}

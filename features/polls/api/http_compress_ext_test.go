@@ -29,15 +29,15 @@ func TestCompression(t *testing.T) {
 		heads                    map[string]string
 		packed                   bool
 	}{
-		{"a public page", "GET", "/gs/" + servertest.PollNumber, "", nil, true},
-		{"a public page over TLS", "GET", "/gs/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, true},
-		{"JSON without TLS", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", nil, true},
-		{"JSON for our own page", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"}, true},
-		{"JSON that a link of another site asks for", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"}, false},
-		{"the same behind a proxy that nobody named", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"Sec-Fetch-Site": "cross-site"}, false},
-		{"JSON over TLS for whoever does not say", "GET", urlpath.API + "/public/polls/" + servertest.PollNumber, "", map[string]string{"X-Forwarded-Proto": "https"}, false},
-		{"what a personal code opens", "POST", urlpath.API + "/vote/open", code, nil, false},
-		{"a browser that cannot", "GET", "/gs/" + servertest.PollNumber, "", map[string]string{"Accept-Encoding": "identity"}, false},
+		{name: "a public page", method: "GET", path: "/gs/" + servertest.PollNumber, packed: true},
+		{name: "a public page over TLS", method: "GET", path: "/gs/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https"}, packed: true},
+		{name: "JSON without TLS", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, packed: true},
+		{name: "JSON for our own page", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"}, packed: true},
+		{name: "JSON that a link of another site asks for", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"}},
+		{name: "the same behind a proxy that nobody named", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"Sec-Fetch-Site": "cross-site"}},
+		{name: "JSON over TLS for whoever does not say", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https"}},
+		{name: "what a personal code opens", method: "POST", path: urlpath.API + "/vote/open", body: code},
+		{name: "a browser that cannot", method: "GET", path: "/gs/" + servertest.PollNumber, heads: map[string]string{"Accept-Encoding": "identity"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			r := httptest.NewRequestWithContext(t.Context(), tc.method, tc.path, strings.NewReader(tc.body))

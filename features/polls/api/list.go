@@ -101,6 +101,6 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 		row.Turnout.Ballots += n
 	}
 	p.Hidden = p.Hidden || p.WithholdAreas // a forecast changes with single ballots
-	row.Prospects, err = h.assessProspects(ctx, pollStanding{p, l.Totals, l.Channels})
+	row.Prospects, err = h.assessProspects(ctx, pollStanding{poll: p, totals: l.Totals, channels: l.Channels})
 	return row, err
 }

@@ -64,7 +64,9 @@ func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersI
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
 		message := h.newMessage(m.kase, list.occasion+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
-		message.Subject, message.Remark, message.Page = list.subject, m.actor.Name+list.remark, list.page
+		message.Subject = list.subject
+		message.Remark = m.actor.Name + list.remark
+		message.Page = list.page
 		messages = append(messages, message)
 	}
 	if err := list.save(ctx, in.Number, people); err != nil {

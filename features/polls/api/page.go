@@ -74,7 +74,7 @@ func (h *Handlers) Page(g *gin.Context) {
 	number, err := url.PathUnescape(escaped)
 	reads := g.Request.Method == http.MethodGet || g.Request.Method == http.MethodHead
 	switch {
-	case err != nil || number == "" || strings.Contains(number, "/") || !reads || roll && ballots:
+	case err != nil || number == "" || strings.Contains(number, "/") || !reads || (roll && ballots):
 		err = errNoPoll
 	case roll:
 		err = h.sendList(g, number, wallTemplate, h.buildWallPage)

@@ -50,25 +50,26 @@ func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Ti
 	scheme := PathStep{Key: "scheme", Title: "方案", From: notice.From}
 	vote := PathStep{Key: "vote", Title: "表决"}
 	if p.Opens != nil && p.Closes != nil {
-		vote.From, vote.Until = calendar.DateOf(*p.Opens).String(), calendar.DateOf(procedure.LastMoment(*p.Closes)).String()
+		vote.From = calendar.DateOf(*p.Opens).String()
+		vote.Until = calendar.DateOf(procedure.LastMoment(*p.Closes)).String()
 	}
 	result := PathStep{Key: "result", Title: "结果"}
 	if p.Result != nil {
 		result.From = calendar.DateOf(p.Result.At).String()
 	}
 	opened := p.State != ballot.Preparing
-	voted := opened && p.State != ballot.Open || p.Result != nil
+	voted := (opened && p.State != ballot.Open) || p.Result != nil
 	steps := []struct {
 		PathStep
 		begun, done bool
 	}{
-		{roll, true, p.Frozen || p.Roll > 0 && display.From != ""},
-		{display, display.From != "", p.Frozen},
-		{scheme, p.Frozen, notice.From != "" || opened},
-		{notice, notice.From != "", noticed == "stopped" || opened},
-		{PathStep{Key: "letters", Title: "信"}, p.Opens != nil, letters || voted}, // printed during the notice's period
-		{vote, opened || noticed == "stopped", voted},
-		{result, voted, p.State == ballot.Final},
+		{PathStep: roll, begun: true, done: p.Frozen || (p.Roll > 0 && display.From != "")},
+		{PathStep: display, begun: display.From != "", done: p.Frozen},
+		{PathStep: scheme, begun: p.Frozen, done: notice.From != "" || opened},
+		{PathStep: notice, begun: notice.From != "", done: noticed == "stopped" || opened},
+		{PathStep: PathStep{Key: "letters", Title: "信"}, begun: p.Opens != nil, done: letters || voted}, // printed during the notice's period
+		{PathStep: vote, begun: opened || noticed == "stopped", done: voted},
+		{PathStep: result, begun: voted, done: p.State == ballot.Final},
 	}
 	path := make([]PathStep, 0, len(steps))
 	for _, s := range steps {
@@ -96,7 +97,8 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 		}
 		step := NextStep{Label: cmp.Or(t.Next, t.Does), Link: "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID)}
 		if p.Entering {
-			step.Label, step.Why = "票已录完，开票计票", "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"
+			step.Label = "票已录完，开票计票"
+			step.Why = "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"
 		}
 		for _, lack := range t.Refused {
 			switch {

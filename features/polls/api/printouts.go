@@ -90,10 +90,10 @@ func (h *Handlers) documents() []document.Kind {
 	code, _ := document.QRCode("示例", 36) // only a long text fails
 	return []document.Kind{
 		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.loadForPrinting, h.issuePrintedLetters,
-			printedLetter{voter, "0000-0000-0000-0000", "https://vote.example.cn/v", code}),
+			printedLetter{printedVoter: voter, Code: "0000-0000-0000-0000", Page: "https://vote.example.cn/v", QR: code}),
 		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets, printedSheet{voter, code}),
 		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
-			printedBuilding{"1 号楼", 1, []printedVisit{{voter, "13900000000"}}}),
+			printedBuilding{Name: "1 号楼", Count: 1, Voters: []printedVisit{{voter, "13900000000"}}}),
 		h.defineTallySheet(),
 	}
 }
@@ -124,7 +124,7 @@ func definePrintout[T any](h *Handlers, key, title, template string, load func(c
 		return out, err
 	}
 	return document.Define(document.Spec[printout[T]]{Key: key, Title: title, Procedures: pollProcedures, Template: template, NoArchive: true,
-		Sample: printout[T]{samplePoll, describeWhoReadsChoices(ballot.Poll{}), []T{sample}},
+		Sample: printout[T]{printedPoll: samplePoll, ReadBy: describeWhoReadsChoices(ballot.Poll{}), Items: []T{sample}},
 		MayRead: func(ctx context.Context, c document.Case) error {
 			if _, err := load(ctx, c.Number); !isConflict(err) {
 				return err
@@ -207,7 +207,7 @@ func (h *Handlers) issuePrintedLetters(ctx context.Context, m loadedPoll, f ball
 		if err != nil {
 			return nil, err
 		}
-		out[i] = printedLetter{describeVoter(voters[i]), l.Code, strings.TrimSuffix(l.Link, "#"+l.Code), code}
+		out[i] = printedLetter{printedVoter: describeVoter(voters[i]), Code: l.Code, Page: strings.TrimSuffix(l.Link, "#"+l.Code), QR: code}
 	}
 	return out, nil
 }
@@ -229,7 +229,7 @@ func (h *Handlers) buildPrintedSheets(_ context.Context, m loadedPoll, _ ballot.
 func (h *Handlers) buildVisitLists(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
 	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
 		visits := slicex.Map(b.Lines, func(v ballot.Voter) printedVisit { return printedVisit{describeVoter(v), v.Contact} })
-		out = append(out, printedBuilding{b.Name, len(visits), visits})
+		out = append(out, printedBuilding{Name: b.Name, Count: len(visits), Voters: visits})
 	}
 	return out, nil
 }

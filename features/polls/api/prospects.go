@@ -34,7 +34,7 @@ func (v pollStanding) forecast() (*rules.Forecast, error) {
 		return nil, nil
 	}
 	// A paper ballot may replace a web ballot, so ballots are final only if none came from the web, or after the close.
-	final := !isRunning(p) || !p.Revisable && v.channels[ballot.Web] == 0
+	final := !isRunning(p) || (!p.Revisable && v.channels[ballot.Web] == 0)
 	f, err := rules.Predict(p.Rule, v.totals, final)
 	return &f, err
 }

@@ -72,7 +72,9 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 		}
 	}
 	if p.IsCountVoid() {
-		v.Headline, v.Bars, v.ResultTitle = voidOutcome, nil, "原计票结果（不作数）"
+		v.Headline = voidOutcome
+		v.Bars = nil
+		v.ResultTitle = "原计票结果（不作数）"
 	}
 	if c := p.Imported; c != nil && p.Result != nil {
 		v.Certified = &PublicCertified{Platform: identity.MaskCards(c.Platform), Document: identity.MaskCards(c.Document), Totals: c.Totals}

@@ -91,7 +91,9 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
-		r.Voters, r.Total, r.Fingerprint = count.Voters, count.Total, ballot.Fingerprint(file.Lines)
+		r.Voters = count.Voters
+		r.Total = count.Total
+		r.Fingerprint = ballot.Fingerprint(file.Lines)
 		r.Subtotals = ballot.Subtotals(file.Lines, m.poll.Options)
 		r.Excluded = roll.TruncateList(count.Excluded)
 		m.poll.Exposure = count.Exposure
@@ -133,7 +135,8 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	if err := h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, file.Remembered(), m.actor.Title(), h.Clock.Now()); err != nil {
+	err = h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, file.Remembered(), m.actor.Title(), h.Clock.Now())
+	if err != nil {
 		return nil, err
 	}
 	next := 0
@@ -218,7 +221,7 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	if err != nil || m.canReadRoll() {
 		return list, err
 	}
-	if isRuling, err := h.rulesAsStreetHead(ctx, m); err != nil || isRuling && about == "result" {
+	if isRuling, err := h.rulesAsStreetHead(ctx, m); err != nil || (isRuling && about == "result") {
 		return list, err
 	}
 	list = slices.Clone(list)

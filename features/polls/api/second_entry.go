@@ -58,7 +58,7 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 		}
 		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
 	}
-	if paused && !open || open && isHandedOn(last) {
+	if (paused && !open) || (open && isHandedOn(last)) {
 		return nil
 	}
 	staff, err := h.loadEntryStaff(ctx, kase, p)

@@ -28,7 +28,9 @@ func (m loadedPoll) secrecy() Secrecy {
 // removeNonPublic removes from a board whatever is not public in a vote that withholds areas. Running
 // totals go too: the difference between two readings is one voter's choice.
 func (b *Board) removeNonPublic() {
-	b.Poll.Result, b.Totals, b.Forecast = b.Poll.PublicResult(), nil, nil
+	b.Poll.Result = b.Poll.PublicResult()
+	b.Totals = nil
+	b.Forecast = nil
 	for i, m := range b.Measures {
 		b.Measures[i].Tests = slices.DeleteFunc(m.Tests, func(t TestView) bool { return !t.Quorum })
 	}

@@ -86,7 +86,7 @@ func (h *Handlers) defineTallySheet() document.Kind {
 		NoArchive: true, OnePage: true,
 		Sample: tallySheet{printedPoll: samplePoll, LegalKind: "居民表决", RuleTitle: "过半数同意", Heads: "户数", Outcome: "通过",
 			Rows:  []countRow{{Name: "清册总数", Heads: "80", Share: "100.00%"}, {Name: "同意", Heads: "60", Share: "75.00%"}},
-			Tests: []tallyTest{{"同意的户数占全体的比例", "75.00%（60/80）", "超过 1/2", true, true}}},
+			Tests: []tallyTest{{Title: "同意的户数占全体的比例", Shown: "75.00%（60/80）", Threshold: "超过 1/2", Decides: true, Met: true}}},
 		MayRead: func(ctx context.Context, c document.Case) error {
 			_, err := h.loadPoll(ctx, c.Number)
 			return err
@@ -111,7 +111,9 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if err != nil {
 		return tallySheet{}, err
 	}
-	b, p, r := board.Body, board.Body.Poll, board.Body.Poll.Result
+	b := board.Body
+	p := board.Body.Poll
+	r := board.Body.Poll.Result
 	if r == nil {
 		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "还没有计票。")
 	}
@@ -126,7 +128,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(b.Now)}
 	for _, test := range verdict.Tests {
-		sheet.Tests = append(sheet.Tests, tallyTest{test.Title, test.Shown, formatThreshold(test.Ratio), test.Decides, test.Met})
+		sheet.Tests = append(sheet.Tests, tallyTest{Title: test.Title, Shown: test.Shown, Threshold: formatThreshold(test.Ratio), Decides: test.Decides, Met: test.Met})
 	}
 	if len(verdict.Conditions) > 0 {
 		sheet.Remarks = append(sheet.Remarks, "另须："+strings.Join(verdict.Conditions, "；")+"。")

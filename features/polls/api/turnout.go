@@ -115,9 +115,13 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 		if t.Whole != rules.Everybody {
 			continue
 		}
-		amount, unit, present := rules.Thousands, headUnit(p.Options.Counting), turnout.Cast.Heads
+		amount := rules.Thousands
+		unit := headUnit(p.Options.Counting)
+		present := turnout.Cast.Heads
 		if t.Measure == rules.Area {
-			amount, unit, present = formatArea, "平方米", turnout.Cast.Area
+			amount = formatArea
+			unit = "平方米"
+			present = turnout.Cast.Area
 		}
 		if t.Quorum() {
 			present = t.Left // with those whom the rule counts because they have signed

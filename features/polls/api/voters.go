@@ -74,7 +74,9 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 		came := papers[r.N]
 		b := BallotView{N: r.N, Channel: r.Channel, At: r.At, Counts: r.N == v.N, By: came.By.Name, Second: came.Second.Name, Proxy: came.Proxy, Notice: came.Notice}
 		if !hidesChoices(m.poll) {
-			b.Choice, b.Tracker, b.Leaf = r.Choice, r.Tracker, r.Leaf
+			b.Choice = r.Choice
+			b.Tracker = r.Tracker
+			b.Leaf = r.Leaf
 			if b.Files, err = h.Reader.Attachments(ctx, came.Files); err != nil {
 				return nil, err
 			}

@@ -120,7 +120,9 @@ type Poll struct {
 // announced only its names change, so that no ballot gets another meaning.
 func (p Poll) WithCorrected(t Terms) Terms {
 	if p.State != Preparing || p.Opens != nil {
-		p.Title, p.Estate, p.Host = t.Title, t.Estate, t.Host
+		p.Title = t.Title
+		p.Estate = t.Estate
+		p.Host = t.Host
 		return p.Terms
 	}
 	t.OutdatedRoll = p.OutdatedRoll
@@ -140,7 +142,7 @@ type Canvasser struct {
 }
 
 // TakesSheets reports whether paper and door ballots can be entered or set aside.
-func (p Poll) TakesSheets() bool { return p.State == Open || p.State == Closed && p.Entering }
+func (p Poll) TakesSheets() bool { return p.State == Open || (p.State == Closed && p.Entering) }
 
 // Result is the result of the count. The verdict has every test's fraction.
 type Result struct {
@@ -331,7 +333,7 @@ type Receipt struct {
 // MayReviseOnWeb reports whether a web ballot replaces the voter's ballot that came through a channel. In a revisable vote it
 // replaces a web or door ballot, because the voter's own word outranks the collectors', unless a signed list backs that.
 func (t Terms) MayReviseOnWeb(counts Channel, onSignedList bool) bool {
-	return t.Revisable && (counts == Web || counts == Door && !onSignedList)
+	return t.Revisable && (counts == Web || (counts == Door && !onSignedList))
 }
 
 // LeafRow is one row of the ledger.

@@ -41,7 +41,11 @@ type queuedBallot struct {
 // Cast blocks until the ballot is accepted or refused, or ctx ends. If ctx ends first, the ballot may still be
 // accepted; repeating the request returns its receipt.
 func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
-	b.once.Do(func() { b.writer.Write, b.writer.Most, b.writer.Budget = b.writeBatch, maxBallots, batchTimeout })
+	b.once.Do(func() {
+		b.writer.Write = b.writeBatch
+		b.writer.Most = maxBallots
+		b.writer.Budget = batchTimeout
+	})
 	in := &queuedBallot{cast: c}
 	if err := b.writer.Do(ctx, in); err != nil {
 		return Receipt{}, err

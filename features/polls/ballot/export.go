@@ -261,7 +261,9 @@ func (e *exporter) writeLine(v any) {
 
 // writeRoll writes the masked roll and its SHA-256 fingerprint. With signed, the lines say who signed for a ballot paper.
 func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signed bool) error {
-	sum, count, after := sha256.New(), int64(0), ""
+	sum := sha256.New()
+	count := int64(0)
+	after := ""
 	var text []byte
 	var line struct {
 		Voter exportVoter `json:"voter"`

@@ -42,7 +42,7 @@ func TestExposureAgainstSubsetSums(t *testing.T) {
 			for _, set := range sets {
 				always, ever = always&set, ever|set
 			}
-			reveals = reveals || w.Heads > 0 && int(w.Heads) < len(areas) && (always != 0 || ever != everybody)
+			reveals = reveals || (w.Heads > 0 && int(w.Heads) < len(areas) && (always != 0 || ever != everybody))
 			if w.Heads == 1 {
 				rarest = min(rarest, len(sets))
 				unique += bits.OnesCount(always)

@@ -20,7 +20,8 @@ func TestReady(t *testing.T) {
 	open := []ballot.Objection{{ID: "o1"}}
 	answered := []ballot.Objection{{ID: "o1", Answered: &imported}}
 	upheld := []ballot.Objection{{ID: "o2", Answered: &imported, Upheld: true}}
-	once, twice := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}, &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
+	once := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}
+	twice := &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
 	for name, tc := range map[string]struct {
 		kept   kept
 		stage  procedure.Stage
@@ -28,24 +29,24 @@ func TestReady(t *testing.T) {
 		shown  time.Time
 		code   string // empty: ready
 	}{
-		"a notice of no roll":                   {kept{}, consent.Roll, procedure.Publish, time.Time{}, ballot.CodeRoll},
-		"a notice of a roll":                    {kept{versions: roll}, consent.Roll, procedure.Publish, time.Time{}, ""},
-		"no roll is frozen":                     {kept{}, consent.RollObjections, procedure.Submit, imported, ballot.CodeRoll},
-		"no roll is shown again":                {kept{}, consent.RollObjections, consent.Renew, imported, ballot.CodeRoll},
-		"a roll that came after the display":    {kept{versions: roll}, consent.RollObjections, procedure.Submit, imported.Add(-time.Second), ballot.CodeShown},
-		"such a roll is shown again":            {kept{versions: roll}, consent.RollObjections, consent.Renew, imported.Add(-time.Second), ""},
-		"a roll that was shown":                 {kept{versions: roll, objections: answered}, consent.RollObjections, procedure.Submit, imported, ""},
-		"a roll that somebody objects to":       {kept{versions: roll, objections: open}, consent.RollObjections, procedure.Submit, imported, ballot.CodeObjection},
-		"no certificate":                        {kept{poll: &ballot.Poll{}}, consent.Certify, procedure.Submit, time.Time{}, ballot.CodeResult},
-		"a certificate that one person entered": {kept{poll: once}, consent.Certify, procedure.Submit, time.Time{}, ballot.CodeResult},
-		"a certificate that two have entered":   {kept{poll: twice}, consent.Certify, procedure.Submit, time.Time{}, ""},
-		"a result that somebody objects to":     {kept{objections: open}, consent.Settle, procedure.Submit, time.Time{}, ballot.CodeObjection},
-		"a result after a rejected objection":   {kept{objections: answered}, consent.Settle, procedure.Submit, time.Time{}, ""},
-		"a result after an upheld objection":    {kept{objections: upheld}, consent.Settle, procedure.Submit, time.Time{}, ballot.CodeUpheld},
-		"a referral of an upheld objection":     {kept{objections: upheld}, consent.Settle, consent.Refer, time.Time{}, ""},
-		"a referral of a rejected objection":    {kept{objections: answered}, consent.Settle, consent.Refer, time.Time{}, ballot.CodeNotUpheld},
-		"a ruling over an open objection":       {kept{objections: append(open, upheld...)}, consent.Ruling, procedure.Keep, time.Time{}, ballot.CodeObjection},
-		"a recount is always possible":          {kept{objections: open}, consent.Settle, consent.Recount, time.Time{}, ""},
+		"a notice of no roll":                   {kept: kept{}, stage: consent.Roll, answer: procedure.Publish, shown: time.Time{}, code: ballot.CodeRoll},
+		"a notice of a roll":                    {kept: kept{versions: roll}, stage: consent.Roll, answer: procedure.Publish, shown: time.Time{}},
+		"no roll is frozen":                     {kept: kept{}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported, code: ballot.CodeRoll},
+		"no roll is shown again":                {kept: kept{}, stage: consent.RollObjections, answer: consent.Renew, shown: imported, code: ballot.CodeRoll},
+		"a roll that came after the display":    {kept: kept{versions: roll}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported.Add(-time.Second), code: ballot.CodeShown},
+		"such a roll is shown again":            {kept: kept{versions: roll}, stage: consent.RollObjections, answer: consent.Renew, shown: imported.Add(-time.Second)},
+		"a roll that was shown":                 {kept: kept{versions: roll, objections: answered}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported},
+		"a roll that somebody objects to":       {kept: kept{versions: roll, objections: open}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported, code: ballot.CodeObjection},
+		"no certificate":                        {kept: kept{poll: &ballot.Poll{}}, stage: consent.Certify, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeResult},
+		"a certificate that one person entered": {kept: kept{poll: once}, stage: consent.Certify, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeResult},
+		"a certificate that two have entered":   {kept: kept{poll: twice}, stage: consent.Certify, answer: procedure.Submit, shown: time.Time{}},
+		"a result that somebody objects to":     {kept: kept{objections: open}, stage: consent.Settle, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeObjection},
+		"a result after a rejected objection":   {kept: kept{objections: answered}, stage: consent.Settle, answer: procedure.Submit, shown: time.Time{}},
+		"a result after an upheld objection":    {kept: kept{objections: upheld}, stage: consent.Settle, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeUpheld},
+		"a referral of an upheld objection":     {kept: kept{objections: upheld}, stage: consent.Settle, answer: consent.Refer, shown: time.Time{}},
+		"a referral of a rejected objection":    {kept: kept{objections: answered}, stage: consent.Settle, answer: consent.Refer, shown: time.Time{}, code: ballot.CodeNotUpheld},
+		"a ruling over an open objection":       {kept: kept{objections: append(open, upheld...)}, stage: consent.Ruling, answer: procedure.Keep, shown: time.Time{}, code: ballot.CodeObjection},
+		"a recount is always possible":          {kept: kept{objections: open}, stage: consent.Settle, answer: consent.Recount, shown: time.Time{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

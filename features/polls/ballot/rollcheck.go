@@ -239,7 +239,10 @@ func (r rowReader) readArea() {
 func (r rowReader) readAddress() {
 	l, row := &r.draft.line, r.draft.row
 	p := r.addressColumns().Of(row)
-	l.Building, l.Stair, l.Floor, l.Room = p.Building, p.Stair, p.Floor, p.Room
+	l.Building = p.Building
+	l.Stair = p.Stair
+	l.Floor = p.Floor
+	l.Room = p.Room
 	if r.Counting == rules.ByOwner {
 		l.Use = parseUse(r.require(fieldUse))
 	}

@@ -79,7 +79,9 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 			Rival: regexp.MustCompile(`[居现]住|使用|代表|` + table.TenantText.String())}
 	case rules.ByResident:
 		code.Note, code.Example = "居民的编号，全表不得重复", "0101-00001"
-		ids.Required, ids.Waiver, ids.Note = true, roll.NoNumbers, "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
+		ids.Required = true
+		ids.Waiver = roll.NoNumbers
+		ids.Note = "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
 		all[fieldNames] = table.Column{Head: "姓名", Kind: table.Name, Required: true, Max: 60, Note: "年满十八周岁的居民，一人一行", Example: "示例-张一",
 			Also: []string{"居民姓名", "居民"}, Like: regexp.MustCompile(`^(人员|成员|家庭成员|住户)姓名$|^名字$`)}
 	default:

@@ -98,7 +98,9 @@ func (k *checker) rejectDuplicateResidents() {
 // checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two (最高法建筑物区分所有权解释第九条). If only
 // some lines have a key, it rejects those with or those without, whichever are fewer. It skips the units for which the developer votes.
 func (k *checker) checkBuyerKeys() {
-	keyed, keyless, first := 0, 0, -1
+	keyed := 0
+	keyless := 0
+	first := -1
 	for i, d := range k.drafts {
 		switch {
 		case d.row.Rejected() || isVotedByDeveloper(d.line) || len(d.line.Owners) == 0:

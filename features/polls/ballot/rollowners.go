@@ -87,7 +87,7 @@ func (r rowReader) readOwners() {
 
 // needsNumbers reports whether only identity numbers tell who on a line is also on another: each household votes, whoever stands for it.
 func (k *checker) needsNumbers(l Line) bool {
-	return k.Counting == rules.ByResident || k.Counting == rules.ByOwner && l.Buyer == "" && !isVotedByDeveloper(l)
+	return k.Counting == rules.ByResident || (k.Counting == rules.ByOwner && l.Buyer == "" && !isVotedByDeveloper(l))
 }
 
 // readAges sets in the draft when each owner comes of age, from the identity numbers. The columns for birth and age are used only

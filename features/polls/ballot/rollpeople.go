@@ -239,7 +239,9 @@ const (
 
 // askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are compared without asking.
 func (k *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bool {
-	x, y, oneNumber := a.line.Owners[i], b.line.Owners[j], doubt.OneNumber
+	x := a.line.Owners[i]
+	y := b.line.Owners[j]
+	oneNumber := doubt.OneNumber
 	if a.row.IsStored() && b.row.IsStored() {
 		return ownerID(x) == ownerID(y) && x.ID+x.Person != ""
 	}

@@ -63,11 +63,11 @@ func TestOneHomeWithoutItsStair(t *testing.T) {
 		questions int
 		bad       string
 	}{
-		"the same":              {[]row{home("11", "1", "1"), home("12", "", "")}, "11", 1, "与第 2 行是同一处"},
-		"another":               {[]row{home("11", "1", "1"), home("12", "", "")}, "no", 1, ""},
-		"the second of two":     {[]row{home("11", "1", "1"), home("21", "2", "1"), home("12", "", "1")}, "21", 1, "与第 3 行是同一处"},
-		"on another floor":      {[]row{home("11", "1", "1"), home("12", "", "2")}, "", 0, ""},
-		"no stairs in the roll": {[]row{home("11", "", "1"), home("12", "", "2")}, "", 0, ""},
+		"the same":              {rows: []row{home("11", "1", "1"), home("12", "", "")}, answer: "11", questions: 1, bad: "与第 2 行是同一处"},
+		"another":               {rows: []row{home("11", "1", "1"), home("12", "", "")}, answer: "no", questions: 1, bad: ""},
+		"the second of two":     {rows: []row{home("11", "1", "1"), home("21", "2", "1"), home("12", "", "1")}, answer: "21", questions: 1, bad: "与第 3 行是同一处"},
+		"on another floor":      {rows: []row{home("11", "1", "1"), home("12", "", "2")}, answer: "", questions: 0, bad: ""},
+		"no stairs in the roll": {rows: []row{home("11", "", "1"), home("12", "", "2")}, answer: "", questions: 0, bad: ""},
 	} {
 		report := brought(t, rules.ByOwner, c.answer, c.rows...)
 		assert.Len(t, report.Questions, c.questions, name)
@@ -91,12 +91,12 @@ func TestOneHomeWithMoreWords(t *testing.T) {
 		rows           []row
 		questions, bad int // where the answer is yes
 	}{
-		"the estate":           {[]row{home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "102"), home("6", "示例花园2号楼", "101")}, 1, 3},
-		"the estate, new home": {[]row{home("4", "示例花园1号楼", "103")}, 0, 0},
-		"two estates":          {[]row{home("4", "东区3号楼", "101"), home("5", "西区3号楼", "101")}, 0, 0},
-		"the room":             {[]row{home("4", "1", "东101")}, 1, 1},
-		"a shop":               {[]row{home("4", "1", "商铺101", "用途", "非住宅")}, 0, 0},
-		"the stair":            {[]row{home("4", "2", "1-101")}, 0, 1},
+		"the estate":           {rows: []row{home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "102"), home("6", "示例花园2号楼", "101")}, questions: 1, bad: 3},
+		"the estate, new home": {rows: []row{home("4", "示例花园1号楼", "103")}, questions: 0, bad: 0},
+		"two estates":          {rows: []row{home("4", "东区3号楼", "101"), home("5", "西区3号楼", "101")}, questions: 0, bad: 0},
+		"the room":             {rows: []row{home("4", "1", "东101")}, questions: 1, bad: 1},
+		"a shop":               {rows: []row{home("4", "1", "商铺101", "用途", "非住宅")}, questions: 0, bad: 0},
+		"the stair":            {rows: []row{home("4", "2", "1-101")}, questions: 0, bad: 1},
 	} {
 		rows := append(slices.Clone(short), c.rows...)
 		report := brought(t, rules.ByOwner, "yes", rows...)
@@ -123,22 +123,22 @@ func TestWhoIsWho(t *testing.T) {
 		questions int
 		heads     int
 	}{
-		"spaces":               {[]row{home(1, "王　芳", mask), home(2, "王芳", mask), home(3, "王 芳", mask)}, "", 0, 1},
-		"dots":                 {[]row{home(1, "甲尔·乙提", mask), home(2, "甲尔•乙提", mask), home(3, "甲尔．乙提", mask), home(4, "甲尔‧乙提", mask)}, "", 0, 1},
-		"numbers":              {[]row{home(1, "王芳", x), home(2, "王芳", mask), home(3, "王芳", "990101 19700101 0015"), home(4, "王芳", "９９０１０１１９７００１０１００１５")}, "", 0, 1},
-		"one mask, two people": {[]row{home(1, "王芳", x), home(2, "王芳", y)}, "", 0, 2},
-		"two masks, one":       {[]row{home(1, "王芳", x), home(2, "王芳", "9901***********015")}, "yes", 1, 1},
-		"two masks, two":       {[]row{home(1, "王芳", x), home(2, "王芳", "9901***********015")}, "no", 1, 2},
-		"two names, one":       {[]row{home(1, "刘洋", x), home(2, "刘阳", x)}, "yes", 1, 1},
-		"two names, two":       {[]row{home(1, "刘洋", x), home(2, "刘阳", x), home(3, "刘阳", x)}, "no", 1, 2},
-		"a remark, one":        {[]row{home(1, "王芳", mask), home(2, "王芳（女）", mask), home(3, "王芳", x)}, "yes", 1, 1},
-		"a remark, two":        {[]row{home(1, "王芳", mask), home(2, "王芳（女）", mask)}, "no", 1, 2},
-		"couples": {[]row{home(1, "甲一、乙二", x+"、"+he), home(2, "甲一，乙二", mask+"，"+he), home(3, "乙二/甲一", he+"/"+x), home(4, "甲一 乙二", x+" "+he),
-			home(5, "甲一\n乙二", x+"\n"+he), home(6, "甲一和乙二", mask+"和"+he), home(7, "甲一+乙二", x+"+"+he)}, "", 0, 1},
-		"a couple without ids":   {[]row{home(1, "甲一 乙二", "", "买受人标识", "K1", "投票人", "甲一"), home(2, "甲一；乙二", "", "买受人标识", "K1")}, "several", 1, 1},
-		"keys, a space":          {[]row{home(1, "王　芳", "", "买受人标识", "K1"), home(2, "王芳", "", "买受人标识", "K1")}, "", 0, 1},
-		"the developer's spaces": {[]row{home(1, "示例（云汀）置业", "", "建设单位所有", "是"), home(2, "示例(云汀)置业", "", "建设单位所有", "是")}, "", 0, 1},
-		"the voter's spaces":     {[]row{home(1, "王芳；李明", x+"；"+y, "投票人", "王　芳"), home(2, "王芳；李明", x+"；"+y, "投票人", "王 芳")}, "", 0, 1},
+		"spaces":               {rows: []row{home(1, "王　芳", mask), home(2, "王芳", mask), home(3, "王 芳", mask)}, answer: "", questions: 0, heads: 1},
+		"dots":                 {rows: []row{home(1, "甲尔·乙提", mask), home(2, "甲尔•乙提", mask), home(3, "甲尔．乙提", mask), home(4, "甲尔‧乙提", mask)}, answer: "", questions: 0, heads: 1},
+		"numbers":              {rows: []row{home(1, "王芳", x), home(2, "王芳", mask), home(3, "王芳", "990101 19700101 0015"), home(4, "王芳", "９９０１０１１９７００１０１００１５")}, answer: "", questions: 0, heads: 1},
+		"one mask, two people": {rows: []row{home(1, "王芳", x), home(2, "王芳", y)}, answer: "", questions: 0, heads: 2},
+		"two masks, one":       {rows: []row{home(1, "王芳", x), home(2, "王芳", "9901***********015")}, answer: "yes", questions: 1, heads: 1},
+		"two masks, two":       {rows: []row{home(1, "王芳", x), home(2, "王芳", "9901***********015")}, answer: "no", questions: 1, heads: 2},
+		"two names, one":       {rows: []row{home(1, "刘洋", x), home(2, "刘阳", x)}, answer: "yes", questions: 1, heads: 1},
+		"two names, two":       {rows: []row{home(1, "刘洋", x), home(2, "刘阳", x), home(3, "刘阳", x)}, answer: "no", questions: 1, heads: 2},
+		"a remark, one":        {rows: []row{home(1, "王芳", mask), home(2, "王芳（女）", mask), home(3, "王芳", x)}, answer: "yes", questions: 1, heads: 1},
+		"a remark, two":        {rows: []row{home(1, "王芳", mask), home(2, "王芳（女）", mask)}, answer: "no", questions: 1, heads: 2},
+		"couples": {rows: []row{home(1, "甲一、乙二", x+"、"+he), home(2, "甲一，乙二", mask+"，"+he), home(3, "乙二/甲一", he+"/"+x), home(4, "甲一 乙二", x+" "+he),
+			home(5, "甲一\n乙二", x+"\n"+he), home(6, "甲一和乙二", mask+"和"+he), home(7, "甲一+乙二", x+"+"+he)}, answer: "", questions: 0, heads: 1},
+		"a couple without ids":   {rows: []row{home(1, "甲一 乙二", "", "买受人标识", "K1", "投票人", "甲一"), home(2, "甲一；乙二", "", "买受人标识", "K1")}, answer: "several", questions: 1, heads: 1},
+		"keys, a space":          {rows: []row{home(1, "王　芳", "", "买受人标识", "K1"), home(2, "王芳", "", "买受人标识", "K1")}, answer: "", questions: 0, heads: 1},
+		"the developer's spaces": {rows: []row{home(1, "示例（云汀）置业", "", "建设单位所有", "是"), home(2, "示例(云汀)置业", "", "建设单位所有", "是")}, answer: "", questions: 0, heads: 1},
+		"the voter's spaces":     {rows: []row{home(1, "王芳；李明", x+"；"+y, "投票人", "王　芳"), home(2, "王芳；李明", x+"；"+y, "投票人", "王 芳")}, answer: "", questions: 0, heads: 1},
 	} {
 		report := brought(t, rules.ByOwner, c.answer, c.rows...)
 		assert.Empty(t, report.Bad, name)
@@ -312,7 +312,8 @@ func TestAnotherWayOfWriting(t *testing.T) {
 			between := pick("；", ";", "、", "，", ",", "/", "|", "\\", "\n", "，\n")
 			for range 1 + random.IntN(2) {
 				person := random.IntN(12)
-				name, id := "赵钱孙李周吴郑王冯陈褚卫"[person*3:person*3+3]+pick("芳"), fmt.Sprintf("990101%d0101%04d", 1950+person, person*7+10)
+				name := "赵钱孙李周吴郑王冯陈褚卫"[person*3:person*3+3] + pick("芳")
+				id := fmt.Sprintf("990101%d0101%04d", 1950+person, person*7+10)
 				if slices.Contains(names, name) {
 					continue
 				}

@@ -55,7 +55,7 @@ func (r rowReader) readShareTexts() []string {
 		return nil
 	}
 	cell := r.cell(fieldShares)
-	if cell.Number && !storedShares.MatchString(text) || !cell.Number && cell.Mangled() != "" {
+	if (cell.Number && !storedShares.MatchString(text)) || (!cell.Number && cell.Mangled() != "") {
 		r.reject(fieldShares, "分数可能被当作了日期，请将这一列设为文本后重新填写")
 		return nil
 	}

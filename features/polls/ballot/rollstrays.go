@@ -40,7 +40,9 @@ func (k *checker) checkAssumedHomes() {
 	}
 	sorted := slices.Sorted(slices.Values(areas))
 	for n, row := range rows {
-		p, use, why := k.addressColumns().Of(row), "住宅", ""
+		p := k.addressColumns().Of(row)
+		use := "住宅"
+		why := ""
 		switch address := strings.Join([]string{p.Building, p.Stair, p.Floor, p.Room, k.text(row, fieldCode)}, " "); {
 		case parkingPlace.MatchString(address):
 			use, why = "车位", "地址像是车位，先按车位算"
@@ -67,7 +69,9 @@ func (k *checker) checkAssumedHomes() {
 
 // doubtOtherEstates marks the homes of other estates than the one with the most, and offers to leave each estate out.
 func (k *checker) doubtOtherEstates() {
-	estates, counts, largest := make([]string, len(k.Rows)), map[string]int{}, ""
+	estates := make([]string, len(k.Rows))
+	counts := map[string]int{}
+	largest := ""
 	for n, row := range k.Rows {
 		if k.text(row, fieldUse) == "车位" {
 			continue

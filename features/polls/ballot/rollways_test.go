@@ -68,7 +68,8 @@ func TestUsualWays(t *testing.T) {
 		var name string
 		var content []byte
 		if rapid.Bool().Draw(t, "workbook") {
-			name, content = "a.xlsx", workbookOf(t, table, titles, slices.Index(heads, "楼栋"), rapid.Bool().Draw(t, "a sheet for each building"))
+			name = "a.xlsx"
+			content = workbookOf(t, table, titles, slices.Index(heads, "楼栋"), rapid.Bool().Draw(t, "a sheet for each building"))
 		} else {
 			name, content = "a.csv", textOf(t, table, titles)
 		}

@@ -153,7 +153,7 @@ func newVoter(e rules.RollEntry, lines []Line, counting rules.Counting) (Voter, 
 		v.Contact = cmp.Or(v.Contact, l.Contact)
 		speaker := cmp.Or(l.Guardian, l.Voter)
 		switch {
-		case speaker == "" || v.Speaker != "" && identity.SameName(speaker, v.Speaker):
+		case speaker == "" || (v.Speaker != "" && identity.SameName(speaker, v.Speaker)):
 		case v.Speaker != "":
 			return Voter{}, refuse(procedure.Invalid, CodeRollSpeaker, "%s与%s是同一买受人，投票人却不同（%s、%s），请先由其确定一人",
 				from, l.Code, v.Speaker, speaker)

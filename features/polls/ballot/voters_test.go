@@ -106,15 +106,15 @@ func TestSameBuyer(t *testing.T) {
 		lines         []ballot.Line
 		exact, shared int
 	}{
-		"same owner":               {[]ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1")}, 1, 1},
-		"same name":                {[]ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/2")}, 2, 2},
-		"same name without id":     {[]ballot.Line{unit("1-1-101", "甲"), unit("1-1-102", "甲")}, 2, 2},
-		"owners in turn":           {[]ballot.Line{unit("1-1-101", "甲/1", "乙/2"), unit("1-1-102", "乙/2", "甲/1")}, 1, 1},
-		"alone and joint":          {[]ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1", "乙/2")}, 2, 1},
-		"same key":                 {[]ballot.Line{key(unit("1-1-101", "甲"), "K1"), key(unit("1-1-102", "甲"), "K1")}, 1, 1},
-		"other key":                {[]ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/2"), "K2")}, 2, 2},
-		"keys, an owner in both":   {[]ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/1", "乙/2"), "K2")}, 2, 1},
-		"a key like an owner's id": {[]ballot.Line{key(unit("1-1-101", "丙/3"), "甲\t1"), unit("1-1-102", "甲/1")}, 2, 2},
+		"same owner":               {lines: []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1")}, exact: 1, shared: 1},
+		"same name":                {lines: []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/2")}, exact: 2, shared: 2},
+		"same name without id":     {lines: []ballot.Line{unit("1-1-101", "甲"), unit("1-1-102", "甲")}, exact: 2, shared: 2},
+		"owners in turn":           {lines: []ballot.Line{unit("1-1-101", "甲/1", "乙/2"), unit("1-1-102", "乙/2", "甲/1")}, exact: 1, shared: 1},
+		"alone and joint":          {lines: []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1", "乙/2")}, exact: 2, shared: 1},
+		"same key":                 {lines: []ballot.Line{key(unit("1-1-101", "甲"), "K1"), key(unit("1-1-102", "甲"), "K1")}, exact: 1, shared: 1},
+		"other key":                {lines: []ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/2"), "K2")}, exact: 2, shared: 2},
+		"keys, an owner in both":   {lines: []ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/1", "乙/2"), "K2")}, exact: 2, shared: 1},
+		"a key like an owner's id": {lines: []ballot.Line{key(unit("1-1-101", "丙/3"), "甲\t1"), unit("1-1-102", "甲/1")}, exact: 2, shared: 2},
 	} {
 		assert.Len(t, built(t, byOwner(rules.ExactSet), c.lines...), c.exact, name)
 		assert.Len(t, built(t, byOwner(rules.AnySharedOwner), c.lines...), c.shared, name)

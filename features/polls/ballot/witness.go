@@ -99,7 +99,7 @@ func (c Courier) claimDueSendings(ctx context.Context, number string, now, until
 			s = sendings[i]
 		}
 		atOnce := !poll.TakesSheets() && s.Failures == 0
-		if s.At != nil && s.Size == last[0].Size || now.Before(s.Next) && !atOnce {
+		if (s.At != nil && s.Size == last[0].Size) || (now.Before(s.Next) && !atOnce) {
 			continue
 		}
 		claimed, err := c.Store.ClaimSending(ctx, number, s, until)
@@ -107,7 +107,7 @@ func (c Courier) claimDueSendings(ctx context.Context, number string, now, until
 			return nil, err
 		}
 		if claimed {
-			due = append(due, sending{w, s, last[0]})
+			due = append(due, sending{to: w, before: s, checkpoint: last[0]})
 		}
 	}
 	return due, nil
@@ -118,6 +118,8 @@ func (s sending) stateAfter(o retry.Outcome) Sent {
 	if o.Err == nil {
 		return Sent{Witness: s.to.Name, Size: s.checkpoint.Size, At: &o.At, Next: o.At.Add(s.to.Every)}
 	}
-	s.before.Failures, s.before.Reason, s.before.Next = o.Failures, o.Err.Error(), o.Next
+	s.before.Failures = o.Failures
+	s.before.Reason = o.Err.Error()
+	s.before.Next = o.Next
 	return s.before
 }

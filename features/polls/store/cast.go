@@ -128,7 +128,8 @@ func (p *pollBallots) checkBallot(c ballot.Cast, untimely error) (*voterRow, err
 
 // validateCast refuses a ballot with an unstorable text, no idempotency key, or an unknown choice or channel.
 func validateCast(c ballot.Cast) error {
-	if err := db.CheckText(append([]string{c.Request, c.Proxy, c.Signed, c.By.Name, c.Second.Name}, c.Files...)...); err != nil {
+	err := db.CheckText(append([]string{c.Request, c.Proxy, c.Signed, c.By.Name, c.Second.Name}, c.Files...)...)
+	if err != nil {
 		return err
 	}
 	switch {
@@ -317,14 +318,16 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err != nil {
 			return err
 		}
-		if err := row.checkVotingWindow(row.notBeforeLastLeaf(now)); err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
+		err = row.checkVotingWindow(row.notBeforeLastLeaf(now))
+		if err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
 			return err // sheets are handed out, and signed for, before the window too
 		}
 		v, err := loadVoterRow[voterRow](tx, number, voter)
 		if err != nil || v.Signed {
 			return err
 		}
-		if err := tx.Model(&voterRow{}).Where("poll = ? AND no = ?", number, voter).Update("signed", true).Error; err != nil {
+		err = tx.Model(&voterRow{}).Where("poll = ? AND no = ?", number, voter).Update("signed", true).Error
+		if err != nil {
 			return fmt.Errorf("mark the voter: %w", err)
 		}
 		if v.N > 0 {

@@ -203,8 +203,8 @@ func testPollReplace(t *testing.T, b bundle) {
 					openPoll(t, b, free, 2)
 					require.NoError(t, hand(t, b, free.Number, 1, first, ballot.Yes, ""))
 					err := hand(t, b, free.Number, 2, second, ballot.No, list)
-					allowed := first == ballot.Web && (second == ballot.Web && revisable || second != ballot.Web && list != "") ||
-						first == ballot.Door && second == ballot.Web && revisable // the voter's own word
+					allowed := (first == ballot.Web && ((second == ballot.Web && revisable) || (second != ballot.Web && list != ""))) ||
+						(first == ballot.Door && second == ballot.Web && revisable) // the voter's own word
 					totals := exact(t, b, free.Number)
 					one := rules.Weight{Heads: 1, Area: 8000}
 					if allowed {

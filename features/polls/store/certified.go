@@ -57,7 +57,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			}
 			same := sameCertificateAndTotals(old.Certified, c)
 			switch {
-			case same && (old.Second != "" || c.By == old.By && c.File == old.File):
+			case same && (old.Second != "" || (c.By == old.By && c.File == old.File)):
 				return nil
 			case old.Second != "":
 				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改。两人都录错了的，"+

@@ -44,7 +44,7 @@ func testPollClients(t *testing.T, b bundle) {
 						mu.Lock()
 						accepted[receipt.Tracker] = receipt
 						mu.Unlock()
-					case !errors.As(err, &refusal) || refusal.Code != ballot.CodeVoted && refusal.Code != ballot.CodeSheet:
+					case !errors.As(err, &refusal) || (refusal.Code != ballot.CodeVoted && refusal.Code != ballot.CodeSheet):
 						return err
 					}
 				}

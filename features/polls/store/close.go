@@ -82,7 +82,7 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 
 func (r pollRow) isLedgerClosed() bool {
 	state := ballot.PollState(r.State)
-	return state == ballot.Closed && !r.Entering || state == ballot.Counted || state == ballot.Final
+	return (state == ballot.Closed && !r.Entering) || state == ballot.Counted || state == ballot.Final
 }
 
 // closingTime returns the current case time, never before the last leaf. It refuses a void or suspended poll, and one before its close.

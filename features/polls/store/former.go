@@ -42,12 +42,14 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 // encryptAgents encrypts the names of proxies. They are not part of the leaves' texts, so the ledger stays valid.
 func encryptAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	var agents []string
-	if err := tx.Model(&leafRow{}).Where("poll = ? AND proxy <> ''", number).Distinct().Pluck("proxy", &agents).Error; err != nil {
+	err := tx.Model(&leafRow{}).Where("poll = ? AND proxy <> ''", number).Distinct().Pluck("proxy", &agents).Error
+	if err != nil {
 		return fmt.Errorf("read who represents somebody: %w", err)
 	}
 	for _, agent := range agents {
 		for _, of := range []any{&leafRow{}, &voterRow{}} {
-			if err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).Update("proxy", people.EncryptAgent(agent)).Error; err != nil {
+			err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).Update("proxy", people.EncryptAgent(agent)).Error
+			if err != nil {
 				return fmt.Errorf("seal who represents somebody: %w", err)
 			}
 		}

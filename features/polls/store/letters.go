@@ -48,7 +48,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		LastNo: l.Last, Letters: l.Letters,
 	}
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
-		if !p.Frozen || p.State != string(ballot.Preparing) && p.State != string(ballot.Open) {
+		if !p.Frozen || (p.State != string(ballot.Preparing) && p.State != string(ballot.Open)) {
 			return procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册确定以后、表决结束以前才能打印投票口令信")
 		}
 		last, found, err := db.Optional[letterRow](tx.Where("poll = ?", number).Order("n DESC"), "the runs of letters")

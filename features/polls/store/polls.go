@@ -214,7 +214,9 @@ func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time
 		case to <= from:
 			return db.Invalid(ballot.CodeTerms, "投票的截止时间须晚于开始时间")
 		}
-		p.State, p.Opens, p.Closes = string(ballot.Open), from, to
+		p.State = string(ballot.Open)
+		p.Opens = from
+		p.Closes = to
 		return nil
 	})
 }

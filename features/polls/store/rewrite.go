@@ -35,7 +35,8 @@ func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, er
 func rewritePersons(tx *gorm.DB, number string, change func([]personRow) error) error {
 	for after := ""; ; {
 		var rows []personRow
-		if err := tx.Where("poll = ? AND no > ?", number, after).Order("no").Limit(rollBatch).Find(&rows).Error; err != nil {
+		err := tx.Where("poll = ? AND no > ?", number, after).Order("no").Limit(rollBatch).Find(&rows).Error
+		if err != nil {
 			return fmt.Errorf("read the persons: %w", err)
 		}
 		if len(rows) == 0 {

@@ -104,7 +104,8 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 	}
 	var building sumRow // stays zero for an unknown building, so that no voter matches
 	if f.Building != "" {
-		if err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error; err != nil {
+		err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error
+		if err != nil {
 			return nil, fmt.Errorf("read the building: %w", err)
 		}
 	}

@@ -18,9 +18,9 @@ type archiveWords struct{ round, firm, offer, price string }
 // archiveWordsOf returns the Chinese terms for round, firm, offer and price: those of a call for projects, or of a purchase.
 func archiveWordsOf(c record.Case) archiveWords {
 	if c.Kind == callKind {
-		return archiveWords{"征集", "社会组织", "申报书", "申请金额"}
+		return archiveWords{round: "征集", firm: "社会组织", offer: "申报书", price: "申请金额"}
 	}
-	return archiveWords{"采购", "供应商", "响应文件", "报价"}
+	return archiveWords{round: "采购", firm: "供应商", offer: "响应文件", price: "报价"}
 }
 
 // archiveProjectLinks adds, for each project of a call, a pointer to the project's own archive.

@@ -26,7 +26,8 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 	for _, m := range evaluation.Body.Members {
 		lines = append(lines, "", "评审人员："+m.Name)
 		for _, e := range m.History {
-			times, lines = append(times, e.At), append(lines, strings.TrimSpace(preciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
+			times = append(times, e.At)
+			lines = append(lines, strings.TrimSpace(preciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
 		}
 	}
 	if len(times) > 0 {

@@ -214,7 +214,7 @@ type visibleContract struct {
 
 // canRecordService reports whether the session may write and reverse the service records of a community.
 func (h visibleContract) canRecordService(community string) bool {
-	return h.may.Buy || h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path})
+	return h.may.Buy || (h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path}))
 }
 
 // loadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
@@ -309,15 +309,15 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	}
 	for _, f := range b.Funds {
 		if !slices.ContainsFunc(v.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
-			v.Years = append(v.Years, ContractYear{f.Year, b.FundsOf(f.Year), b.DrawnFrom(f.Year)})
+			v.Years = append(v.Years, ContractYear{Year: f.Year, Granted: b.FundsOf(f.Year), Paid: b.DrawnFrom(f.Year)})
 		}
 	}
 	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })
 	for _, bond := range b.Bonds {
-		v.Bonds = append(v.Bonds, ContractDeposit{bond, bond.Kind.Title(), b.Returned(bond.Kind).String(), b.Refund(bond.Kind).Kept})
+		v.Bonds = append(v.Bonds, ContractDeposit{Bond: bond, Title: bond.Kind.Title(), Returned: b.Returned(bond.Kind).String(), Kept: b.Refund(bond.Kind).Kept})
 	}
 	for _, a := range ledgerAccounts {
-		v.Accounts = append(v.Accounts, ContractAccount{a, a.Title(), b.Balances[a]})
+		v.Accounts = append(v.Accounts, ContractAccount{Account: a, Title: a.Title(), Fen: b.Balances[a]})
 	}
 	for _, e := range slices.Backward(b.Entries) {
 		line := ContractLine{Seq: e.Seq, What: b.EntryTitle(e), Text: b.DescribeEntry(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
@@ -349,14 +349,14 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 		line := &v.Lines[i]
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
-		isBuyerOrPayer := v.May.Buy || v.May.Pay && e.MovesMoney()
-		line.Reverse = undoable && (isBuyerOrPayer || e.Work != nil && h.canRecordService(e.Work.Community))
+		isBuyerOrPayer := v.May.Buy || (v.May.Pay && e.MovesMoney())
+		line.Reverse = undoable && (isBuyerOrPayer || (e.Work != nil && h.canRecordService(e.Work.Community)))
 		if undoable && isClosedSmall(h.kase, h.closesTasks) {
 			if _, line.Reverse, err = s.findReverser(ctx, h, line.Seq); err != nil {
 				return err
 			}
 		}
-		if !line.Pending || v.Closed && line.Postpones == "" {
+		if !line.Pending || (v.Closed && line.Postpones == "") {
 			continue
 		}
 		by, may, err := s.reviewActor(ctx, h, line.Seq)

@@ -76,7 +76,9 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, contract visibleCon
 
 // checkEntryAfterClosing refuses the entries that a closed case or an archived book no longer takes.
 func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
-	book, kase, closesTasks := contract.book, contract.kase, contract.closesTasks
+	book := contract.book
+	kase := contract.kase
+	closesTasks := contract.closesTasks
 	archived := isArchived(book, kase, closesTasks)
 	closed := isClosedSmall(kase, closesTasks) && !book.FollowsCase()
 	if e.Void != nil && (closed || (kase.State == procedure.Completed && closesTasks && !archived)) {
@@ -134,7 +136,8 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 		if err != nil {
 			return err
 		}
-		if corrects, err := b.Restates(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken); err != nil || corrects && e.Settlement != nil {
+		corrects, err := b.Restates(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken)
+		if err != nil || (corrects && e.Settlement != nil) {
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经确认%s，登记不能再作废：请在办件里继续办理。", b.Case, e.What())
 		} else if corrects {
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)

@@ -40,7 +40,8 @@ func (s *Service) paymentDeadline(ctx context.Context, b *contracts.Book, kind p
 		return day, err
 	}
 	for _, t := range desk.Tasks {
-		if due, err := calendar.ParseDate(t.Day); err == nil && t.Stage == stage.Name && t.State == record.TaskOpen && !due.Before(day) {
+		due, err := calendar.ParseDate(t.Day)
+		if err == nil && t.Stage == stage.Name && t.State == record.TaskOpen && !due.Before(day) {
 			return due, nil
 		}
 	}
@@ -83,7 +84,7 @@ func (s *Service) findKeptDays(ctx context.Context, terms contracts.Terms) (days
 		return nil, err
 	}
 	for _, c := range all {
-		isSame := c.Number == terms.Number || c.Case != "" && c.Case == terms.Case
+		isSame := c.Number == terms.Number || (c.Case != "" && c.Case == terms.Case)
 		if !isSame {
 			continue
 		}

@@ -106,7 +106,8 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 			if !isOutdated(b, terms) {
 				return nil
 			}
-			if err := s.voidForReplacement(ctx, o.ID, b.Terms, "办件里的合同已经更正或者撤销，以办件为准。"); err != nil {
+			err := s.voidForReplacement(ctx, o.ID, b.Terms, "办件里的合同已经更正或者撤销，以办件为准。")
+			if err != nil {
 				return err
 			}
 			by, may = b.Entries[0].By, true
@@ -196,7 +197,8 @@ func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 		return err
 	}
 	for _, t := range desk.Tasks {
-		if _, holds := access.From(ctx).ActorFor(t.Holder, c.Kind); !holds || t.State != record.TaskOpen || t.Added != "" {
+		_, holds := access.From(ctx).ActorFor(t.Holder, c.Kind)
+		if !holds || t.State != record.TaskOpen || t.Added != "" {
 			continue
 		}
 		settled, err := s.findOwnSettlement(ctx, c, t.Stage)

@@ -66,7 +66,7 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 				}
 			}
 			if !registered || replaceable != "" {
-				list = append(list, ContractAwaited{c.Number, contracts.FromPurchase(c.Number, *signed), signed.Earliest == signed.Signed, registered})
+				list = append(list, ContractAwaited{Case: c.Number, Terms: contracts.FromPurchase(c.Number, *signed), SignedKnown: signed.Earliest == signed.Signed, Registered: registered})
 			}
 		}
 	}

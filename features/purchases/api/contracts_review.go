@@ -90,7 +90,7 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	}
 	others = slices.DeleteFunc(others, func(o rules.Bought) bool {
 		unapproved := func(c contracts.Summary) bool {
-			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && (c.Review && !c.Finished || c.Rejected)
+			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && ((c.Review && !c.Finished) || c.Rejected)
 		}
 		return o.Channel != rules.BelowLimit || slices.ContainsFunc(all, unapproved)
 	})

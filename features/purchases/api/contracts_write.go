@@ -103,7 +103,9 @@ func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor
 		return nil, err
 	}
 	e.DaysOff = e.FindDaysOff(of, cal)
-	e.Key, e.By, e.At = cmp.Or(e.Key, requestKey(ctx)), by, s.Clock.Now()
+	e.Key = cmp.Or(e.Key, requestKey(ctx))
+	e.By = by
+	e.At = s.Clock.Now()
 	return s.Contracts.WriteContract(ctx, id, e, limits, calendar.DateOf(s.Clock.Now()))
 }
 
@@ -151,7 +153,8 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 		return nil, procedure.Invalidf(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
 	}
 	for i, code := range terms.Communities {
-		if u := units[code]; u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
+		u := units[code]
+		if u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
 			return nil, procedure.Invalidf(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
 		}
 		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
@@ -218,12 +221,14 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 		if _, _, err := new(contracts.Book).Add(entry, limits, calendar.DateOf(s.Clock.Now())); err != nil {
 			return err
 		}
-		if other, err := s.findContractByNumber(ctx, record.Case{Number: terms.Case, Unit: terms.Unit}, terms.Number); err != nil {
+		other, err := s.findContractByNumber(ctx, record.Case{Number: terms.Case, Unit: terms.Unit}, terms.Number)
+		if err != nil {
 			return err
 		} else if other != nil {
 			return procedure.Conflictf(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", other.Number)
 		}
-		if err := s.voidForReplacement(ctx, replaced, *terms, "经办人补上统一社会信用代码，重新登记了这份合同。"); err != nil {
+		err = s.voidForReplacement(ctx, replaced, *terms, "经办人补上统一社会信用代码，重新登记了这份合同。")
+		if err != nil {
 			return err
 		}
 	}
@@ -265,7 +270,8 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if request.countSetFields() != 1 {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
 	}
-	if work := contract.book.Subject(entry).Work; work != nil && by == contract.serviceRecorder && !contract.canRecordService(work.Community) {
+	work := contract.book.Subject(entry).Work
+	if work != nil && by == contract.serviceRecorder && !contract.canRecordService(work.Community) {
 		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
 	}
 	if err := s.checkAndCompleteEntry(ctx, contract, request, &entry); err != nil {
@@ -461,7 +467,8 @@ func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Re
 		return nil, err
 	}
 	if schedule.BadRows == 0 && table.CountUnanswered(schedule.Questions) == 0 {
-		if err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(), s.Clock.Now()); err != nil {
+		err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(), s.Clock.Now())
+		if err != nil {
 			return nil, err
 		}
 	}

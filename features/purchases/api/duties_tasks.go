@@ -41,7 +41,7 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 	}
 	return slices.DeleteFunc(all, func(o contracts.Obligation) bool {
 		if o.Kind == contracts.ToAccept {
-			return isAccepting || willAsk && s.Clock.Now().Before(o.Day.End())
+			return isAccepting || (willAsk && s.Clock.Now().Before(o.Day.End()))
 		}
 		remindsPayer := func(t record.Task) bool {
 			isWithPayer := cashier == nil || o.Kind != contracts.ToPay || t.WasOpenedFor(*cashier) || t.Holder.Role == cashier.Role
@@ -89,7 +89,7 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
 		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool { return o.Advance || o.Kind == contracts.ToRecover })
 	}
-	if !t.CanPay() || t.Day == "" && !t.Paused || len(money) == 0 {
+	if !t.CanPay() || (t.Day == "" && !t.Paused) || len(money) == 0 {
 		return nil
 	}
 	dueOn := func(day string) []contracts.Obligation {
@@ -98,7 +98,8 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 	if own := dueOn(t.AsOwed().Day); len(own) > 0 {
 		return own
 	}
-	if unreversed := slicex.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil }); len(unreversed) > 0 {
+	unreversed := slicex.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil })
+	if len(unreversed) > 0 {
 		money = unreversed
 	}
 	first := slices.MinFunc(money, func(a, b contracts.Obligation) int { return a.Day.Compare(b.Day) })

@@ -64,7 +64,7 @@ func (s *Service) loadCurrentEvaluation(ctx context.Context, c record.Case) (mee
 	if err == nil && !invites {
 		err = errNoEvaluation
 	}
-	return meeting{committee.Meeting{Case: c.Number, Round: len(t.Rounds)}, c, t, hooks}, err
+	return meeting{Meeting: committee.Meeting{Case: c.Number, Round: len(t.Rounds)}, kase: c, tender: t, hooks: hooks}, err
 }
 
 // completedReport is the form of an evaluation report, completed with the stored marks and the signs of collusion.

@@ -15,7 +15,7 @@ import (
 // for projects. It keeps only the last offer of each organisation.
 func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOffer, err error) {
 	for i, r := range m.tender.Rounds {
-		if !r.Opened || m.tender.Call == nil && i+1 < m.Round {
+		if !r.Opened || (m.tender.Call == nil && i+1 < m.Round) {
 			continue
 		}
 		round := roundOf(m.Case, m.tender, i+1)
@@ -60,7 +60,10 @@ func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings p
 			bid.Price = b.FirstPrice
 		}
 		o, _ := findOffer(offers, b.Name, b.Code)
-		bid.Contact, bid.Phone, bid.Mail, bid.Statement = o.Supplier.Contact, o.Supplier.Phone, o.Supplier.Mail, o.Statement
+		bid.Contact = o.Supplier.Contact
+		bid.Phone = o.Supplier.Phone
+		bid.Mail = o.Supplier.Mail
+		bid.Statement = o.Statement
 		for _, f := range o.Files {
 			known := committee.File{Name: f.Name, SHA256: f.SHA256}
 			bid.Files = append(bid.Files, s.examineFile(ctx, f.Key, known, func() ([]byte, error) { return s.Bidding.File(ctx, o.round, o.Offer, f) }))

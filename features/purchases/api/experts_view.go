@@ -94,7 +94,8 @@ func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(com
 			row.setOffer(o, fmt.Sprintf("%s/files/%d", v.scoringPagePath(), i+1))
 		}
 		var saved []string
-		if at := slices.IndexFunc(v.member.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == b.Label }); at >= 0 {
+		at := slices.IndexFunc(v.member.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == b.Label })
+		if at >= 0 {
 			saved, row.Total = strings.Fields(v.member.Sheets[at].Marks), v.member.Sheets[at].Total
 		}
 		for j, criterion := range link.Criteria {

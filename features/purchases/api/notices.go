@@ -213,7 +213,9 @@ func (s *Service) recordPlacement(ctx context.Context, in *rest.CaseBody[Placeme
 	if at < 0 {
 		return nil, procedure.Invalidf("placement.notice", "这件办件没有这份公告，请刷新以后重新选择。")
 	}
-	n, b, call := p.notices[at], in.Body, rest.CallOf(ctx)
+	n := p.notices[at]
+	b := in.Body
+	call := rest.CallOf(ctx)
 	entry := placement.Placement{ID: idempotency.Digest(call.User, call.Key), Notice: n.ID, Why: strings.TrimSpace(b.Why), By: by, At: s.Clock.Now()}
 	if !b.Retract {
 		entry.Medium, entry.Where, entry.Day = strings.TrimSpace(b.Medium), strings.TrimSpace(b.Where), b.Day

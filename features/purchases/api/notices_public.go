@@ -43,7 +43,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(text, origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
 			EndsContract: p.duties[n.ID].EndsContract, Cancels: p.duties[n.ID].Cancels, Refund: p.duties[n.ID].Refund}
 		if placed, is := p.current[n.ID]; is {
-			view.Placed = &publicPlacement{placed.Medium, placed.Where, placed.Link(), placed.Day.Long()}
+			view.Placed = &publicPlacement{Medium: placed.Medium, Where: placed.Where, Link: placed.Link(), Day: placed.Day.Long()}
 		}
 		files, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
@@ -64,7 +64,7 @@ func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, 
 		return page, missing
 	}
 	notices, err := s.publicNotices(ctx, v, v.Param("number"))
-	if procedure.AsError(err) != nil || err == nil && len(notices) == 0 {
+	if procedure.AsError(err) != nil || (err == nil && len(notices) == 0) {
 		return page, missing
 	}
 	if err != nil {

@@ -101,7 +101,7 @@ func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) 
 	if err != nil {
 		return v, err
 	}
-	if _, may, err := s.tenderActor(ctx, c); err != nil || !may && !cases.IsExaminer(ctx) {
+	if _, may, err := s.tenderActor(ctx, c); err != nil || (!may && !cases.IsExaminer(ctx)) {
 		return v, err
 	}
 	t, invites, err := s.loadTender(ctx, c)

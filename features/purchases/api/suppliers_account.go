@@ -88,7 +88,8 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 	today := calendar.DateOf(s.Clock.Engine()).String()
-	if allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(v.Request), 24*time.Hour, maxRegisteredDaily); err != nil {
+	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(v.Request), 24*time.Hour, maxRegisteredDaily)
+	if err != nil {
 		return page, err
 	}
 	if !allowed {

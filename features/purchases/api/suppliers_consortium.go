@@ -78,7 +78,8 @@ func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (me
 		}
 		err = purchasing.CheckMembers(members)
 	}
-	if why := purchasing.ReserveExclusion(purchasing.Firms(identity.Firm{Name: lead.Name, Code: lead.Code}, members)); t.Reserved && why != "" {
+	why := purchasing.ReserveExclusion(purchasing.Firms(identity.Firm{Name: lead.Name, Code: lead.Code}, members))
+	if t.Reserved && why != "" {
 		err = procedure.Errorf(procedure.Forbidden, bidding.CodeSocial, "%s。", why)
 	}
 	return members, err

@@ -81,7 +81,7 @@ func (s *Service) loadIssuedDocuments(ctx context.Context, number string, who *b
 	}
 	issued, err := s.documentSource().Issued(ctx, document.Case{Case: c, Units: units}, s.Cases.DocumentKinds)
 	for _, d := range issued {
-		may := d.Public || who != nil && d.To == who.Code
+		may := d.Public || (who != nil && d.To == who.Code)
 		if d.Reply && who != nil {
 			if may, err = s.isSentBy(ctx, c, who); err != nil {
 				return c, nil, err

@@ -101,7 +101,9 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 		before := viewSum(first.Price)
 		c.Price, c.Before, c.Higher = page.Tender.viewPrice(fen), &before, fen > first.Price
 	}
-	page.Show, page.Title, page.Confirm = "confirm-final", "还没有提交：请核对最后报价", c
+	page.Show = "confirm-final"
+	page.Title = "还没有提交：请核对最后报价"
+	page.Confirm = c
 	return page, nil
 }
 

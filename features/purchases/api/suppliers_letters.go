@@ -168,7 +168,8 @@ func (s *Service) loadReadableLetters(ctx context.Context, number string) (all [
 	if err != nil {
 		return nil, c, false, err
 	}
-	if _, may = access.FindVoteActor(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units); !may && !cases.IsExaminer(ctx) {
+	_, may = access.FindVoteActor(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units)
+	if !may && !cases.IsExaminer(ctx) {
 		if _, conducts, err := s.tenderActor(ctx, c); err != nil || !conducts {
 			return nil, c, false, err
 		}
@@ -247,7 +248,8 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	if err != nil {
 		return nil, err
 	}
-	if at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen }); at >= 0 {
+	at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen })
+	if at >= 0 {
 		accept := cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}
 		if _, err := s.Cases.ActOnTask(ctx, rest.CallOf(ctx), desk.Tasks[at].ID, accept); err != nil {
 			return nil, err

@@ -40,7 +40,7 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 		return nil, err
 	}
 	who, err := s.Cases.FilerIn(ctx, about.District, purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit))
-	return &letterFiling{kind, form, intake, who}, err
+	return &letterFiling{kind: kind, form: form, intake: intake, who: who}, err
 }
 
 // fileLetter stores the command that files a letter as a case, with its attachments, or returns the one stored earlier. It

@@ -62,7 +62,9 @@ func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 		c.Offer = page.Tender.viewOffer(o)
 		c.Price = c.Offer.Price
 	}
-	page.Show, page.Title, page.Confirm = "confirm", "还没有递交：请核对金额", c
+	page.Show = "confirm"
+	page.Title = "还没有递交：请核对金额"
+	page.Confirm = c
 	return page
 }
 

@@ -12,7 +12,7 @@ import (
 // only the rounds in which the supplier bid online. In a call for projects, a proposal in any round counts for all rounds.
 func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust) (map[int]*purchasing.Outcome, error) {
 	outcomes := s.Hooks[t.kind].Outcomes
-	if outcomes == nil || len(t.Rounds) == 1 && !t.last.Opened {
+	if outcomes == nil || (len(t.Rounds) == 1 && !t.last.Opened) {
 		return nil, nil
 	}
 	events, err := s.Reader.Events(ctx, t.Number, 0, 0)

@@ -103,7 +103,8 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	if way, _ := s.channelTo(who); way == "" {
 		return nil
 	}
-	if allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSentCodes); err != nil || !allowed {
+	allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSentCodes)
+	if err != nil || !allowed {
 		return err
 	}
 	secret := newResetCode()
@@ -111,7 +112,8 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	if err != nil {
 		return err
 	}
-	if err := s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentCodeLifetime)}); err != nil {
+	err = s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentCodeLifetime)})
+	if err != nil {
 		return err
 	}
 	// Only the hash of a code is stored, so this message cannot wait in the outbox. The supplier can ask for another.
@@ -180,7 +182,8 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 		given = all[i]
 	}
 	for i, r := range []bidding.Recovery{given, sent} {
-		if ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+strconv.Itoa(i)+" "+code, typed, r.Secret); err != nil || ok {
+		ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+strconv.Itoa(i)+" "+code, typed, r.Secret)
+		if err != nil || ok {
 			return r, err
 		}
 	}

@@ -119,7 +119,9 @@ func TestResetOfANewcomer(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "服务").Code)
 	servertest.RefusedWith(t, confirms(m, "colleague", asksReset(m, "stranger", purchasestest.Sunny)), 409, bidding.CodeArea)
 
-	superseded, asked, nobody := asksReset(m, "street", purchasestest.Sunny), asksReset(m, "street", purchasestest.Sunny), asksReset(m, "street", near)
+	superseded := asksReset(m, "street", purchasestest.Sunny)
+	asked := asksReset(m, "street", purchasestest.Sunny)
+	nobody := asksReset(m, "street", near)
 	for _, login := range []string{"street", "member"} {
 		list := servertest.Read[[]purchaseapi.SupplierReset](t, m.As(login).Do(http.MethodGet, "/supplier-resets", nil))
 		require.Len(t, list, 3)

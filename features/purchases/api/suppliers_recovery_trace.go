@@ -50,14 +50,14 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 	for i, r := range rounds {
 		what := "递交"
 		for _, f := range withdrawn[i] {
-			acts = append(acts, offerAct{of[i], r.No, f.At, what, f.Fingerprint})
+			acts = append(acts, offerAct{tender: of[i], round: r.No, at: f.At, what: what, print: f.Fingerprint})
 			what = "重新递交，代替了原来的一份"
 			if !f.Replaced {
-				acts, what = append(acts, offerAct{of[i], r.No, f.Ended, "撤回", f.Fingerprint}), "递交"
+				acts, what = append(acts, offerAct{tender: of[i], round: r.No, at: f.Ended, what: "撤回", print: f.Fingerprint}), "递交"
 			}
 		}
 		if receipt, has := receipts[i]; has {
-			acts = append(acts, offerAct{of[i], r.No, receipt.At, what, receipt.Fingerprint})
+			acts = append(acts, offerAct{tender: of[i], round: r.No, at: receipt.At, what: what, print: receipt.Fingerprint})
 		}
 	}
 	slices.SortStableFunc(acts, func(a, b offerAct) int { return a.at.Compare(b.at) })

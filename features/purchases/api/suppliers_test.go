@@ -209,8 +209,8 @@ func TestRegisterRefusals(t *testing.T) {
 		status       int
 		words        string
 	}{
-		{"code", purchasestest.Sunny, 409, "已经注册过"}, {"code", near[:17] + "3", 422, "校验码"}, {"name", " ", 422, "单位名称"},
-		{"password", "short", 422, "至少 12 位"}, {"again", "another", 422, "两次输入"}, {"phone", "没有", 422, "电话"}, {"mail", "nobody", 422, "邮件地址"},
+		{field: "code", value: purchasestest.Sunny, status: 409, words: "已经注册过"}, {field: "code", value: near[:17] + "3", status: 422, words: "校验码"}, {field: "name", value: " ", status: 422, words: "单位名称"},
+		{field: "password", value: "short", status: 422, words: "至少 12 位"}, {field: "again", value: "another", status: 422, words: "两次输入"}, {field: "phone", value: "没有", status: 422, words: "电话"}, {field: "mail", value: "nobody", status: 422, words: "邮件地址"},
 	} {
 		form := purchasestest.Registration(near)
 		form.Set(c.field, c.value)

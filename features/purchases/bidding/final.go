@@ -109,7 +109,7 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 		return procedure.Errorf(procedure.Forbidden, CodeNone, "只有在网上递交了响应文件、通过资格审查而且没有退出的供应商，才在这里提交最后报价。在系统外递交的，请书面交给采购单位。")
 	}
 	own, err := s.Receipts(ctx, []Round{f.Round}, o.Supplier.ID)
-	if r, has := own[0]; err != nil || has && r.Offer.Price == o.Price {
+	if r, has := own[0]; err != nil || (has && r.Offer.Price == o.Price) {
 		return err
 	}
 	if f.Call.Ended {

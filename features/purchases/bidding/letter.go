@@ -39,7 +39,8 @@ func (l Letter) Check(enclosed ...File) (Letter, error) {
 	if !slices.Contains(purchasing.LetterAbouts, l.About) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择是询问，还是质疑什么。")
 	}
-	if n := utf8.RuneCountInString(l.Points); n == 0 || n > maxStatement || !utf8.ValidString(l.Points) || slices.ContainsFunc([]rune(l.Points), isForbiddenControl) {
+	n := utf8.RuneCountInString(l.Points)
+	if n == 0 || n > maxStatement || !utf8.ValidString(l.Points) || slices.ContainsFunc([]rune(l.Points), isForbiddenControl) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请写明事项和理由，最多 %d 个字。", maxStatement)
 	}
 	content := fmt.Appendf(nil, "%q %q %q %q", l.Case, l.Supplier.ID, l.About, l.Points)

@@ -66,7 +66,7 @@ func (m Mandate) Last() Verdict {
 // Judge returns the mandate with v added, unless v repeats the last verdict. It refuses a rejection without a reason.
 func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	v.Why = strings.TrimSpace(v.Why)
-	if !v.Confirmed && v.Why == "" || utf8.RuneCountInString(v.Why) > 200 {
+	if (!v.Confirmed && v.Why == "") || utf8.RuneCountInString(v.Why) > 200 {
 		return m, procedure.Errorf(procedure.Invalid, CodeMandate, "不予通过的，请写明理由，最多 200 个字：供应商会看到。")
 	}
 	if last := m.Last(); len(m.Verdicts) > 0 && last.Confirmed == v.Confirmed && last.Why == v.Why {

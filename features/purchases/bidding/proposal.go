@@ -45,7 +45,8 @@ var budgetLine = regexp.MustCompile(`^(.*?) ((?:人民币 ?)?(?:[¥￥] ?)?[^ ]+
 // readLine parses one budget line, a name followed by an amount in yuan. It refuses an ambiguous amount.
 func readLine(text string) (l Line, err error) {
 	var name, amount string
-	if m := budgetLine.FindStringSubmatch(strings.Join(strings.Fields(strings.NewReplacer("：", " ", ":", " ").Replace(text)), " ")); m != nil {
+	m := budgetLine.FindStringSubmatch(strings.Join(strings.Fields(strings.NewReplacer("：", " ", ":", " ").Replace(text)), " "))
+	if m != nil {
 		name, amount = m[1], m[2]
 	}
 	l.Name = name

@@ -79,7 +79,7 @@ func (s Supplier) Check() (Supplier, error) {
 		value *string
 		title string
 		most  int
-	}{{&s.Name, "单位名称", 60}, {&s.Contact, "联系人", 30}, {&s.Phone, "电话", 30}} {
+	}{{value: &s.Name, title: "单位名称", most: 60}, {value: &s.Contact, title: "联系人", most: 30}, {value: &s.Phone, title: "电话", most: 30}} {
 		if *f.value, err = readTextField(*f.value, f.title, f.most); err != nil {
 			return s, err
 		}
@@ -104,7 +104,8 @@ func digitToZero(r rune) rune {
 // readTextField collapses a field's white space, and refuses it if empty, invalid or over most characters. title names it in the error.
 func readTextField(typed, title string, most int) (string, error) {
 	text := strings.Join(strings.Fields(typed), " ")
-	if n := utf8.RuneCountInString(text); n == 0 || n > most || !utf8.ValidString(text) || strings.ContainsFunc(text, isForbiddenControl) {
+	n := utf8.RuneCountInString(text)
+	if n == 0 || n > most || !utf8.ValidString(text) || strings.ContainsFunc(text, isForbiddenControl) {
 		return "", procedure.Errorf(procedure.Invalid, CodeField, "请填写%s，最多 %d 个字。", title, most)
 	}
 	return text, nil
@@ -114,6 +115,6 @@ func readTextField(typed, title string, most int) (string, error) {
 func isForbiddenControl(r rune) bool {
 	isControl := r < ' ' || r == 0x7f
 	isAllowed := r == '\n' || r == '\t'
-	setsDirection := r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069
-	return isControl && !isAllowed || setsDirection
+	setsDirection := (r >= 0x202a && r <= 0x202e) || (r >= 0x2066 && r <= 0x2069)
+	return (isControl && !isAllowed) || setsDirection
 }

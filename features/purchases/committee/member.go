@@ -199,7 +199,9 @@ func (m *Member) Replace(a Act, why string) (err error) {
 	if why, err = requireReason(why, "请写明更换的原因"); err != nil || m.Replaced != "" {
 		return err
 	}
-	m.Replaced, m.Link, m.Asked = why, nil, ""
+	m.Replaced = why
+	m.Link = nil
+	m.Asked = ""
 	m.addHistory(a, "更换", why)
 	return nil
 }
@@ -227,7 +229,9 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 	if tie, err = requireReason(tie, "请写明与哪一家有什么关系"); err != nil {
 		return err
 	}
-	m.Replaced, m.Link, m.Asked = "本人声明有利害关系，回避："+tie, nil, ""
+	m.Replaced = "本人声明有利害关系，回避：" + tie
+	m.Link = nil
+	m.Asked = ""
 	m.addHistory(a, "声明有利害关系，回避", tie)
 	return nil
 }

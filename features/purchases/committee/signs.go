@@ -49,17 +49,17 @@ type trait struct {
 }
 
 var traits = []trait{
-	{"contact", "%s的联系人都是%s", func(b Bid, _ Template) [][2]string { return [][2]string{{identity.FoldName(b.Contact), b.Contact}} }},
-	{"phone", "%s留的%s相同", func(b Bid, _ Template) [][2]string { return [][2]string{{phoneDigits(b.Phone), "电话"}} }},
-	{"mail", "%s留的%s相同", func(b Bid, _ Template) [][2]string { return [][2]string{{strings.ToLower(b.Mail), "邮箱"}} }},
-	{"text", "%s写的%s相同", func(b Bid, t Template) [][2]string {
+	{kind: "contact", says: "%s的联系人都是%s", values: func(b Bid, _ Template) [][2]string { return [][2]string{{identity.FoldName(b.Contact), b.Contact}} }},
+	{kind: "phone", says: "%s留的%s相同", values: func(b Bid, _ Template) [][2]string { return [][2]string{{phoneDigits(b.Phone), "电话"}} }},
+	{kind: "mail", says: "%s留的%s相同", values: func(b Bid, _ Template) [][2]string { return [][2]string{{strings.ToLower(b.Mail), "邮箱"}} }},
+	{kind: "text", says: "%s写的%s相同", values: func(b Bid, t Template) [][2]string {
 		text := foldText(b.Statement)
 		if utf8.RuneCountInString(text) < minStatement || strings.Contains(foldText(t.Text), text) {
 			return nil
 		}
 		return [][2]string{{text, "说明"}}
 	}},
-	{"file", "%s递交了内容完全相同的文件：%s", func(b Bid, t Template) (all [][2]string) {
+	{kind: "file", says: "%s递交了内容完全相同的文件：%s", values: func(b Bid, t Template) (all [][2]string) {
 		for _, f := range b.Files {
 			if !slices.ContainsFunc(t.Files, func(own File) bool { return own.SHA256 == f.SHA256 }) {
 				all = append(all, [2]string{f.SHA256, f.Name})
@@ -67,7 +67,7 @@ var traits = []trait{
 		}
 		return all
 	}},
-	{"author", "%s的文件属性里有同一个作者：%s", func(b Bid, t Template) (all [][2]string) {
+	{kind: "author", says: "%s的文件属性里有同一个作者：%s", values: func(b Bid, t Template) (all [][2]string) {
 		for _, f := range b.Files {
 			for _, author := range f.Authors {
 				if !slices.ContainsFunc(t.Files, func(own File) bool { return slices.Contains(own.Authors, author) }) {
@@ -131,8 +131,8 @@ func pricePatterns(bids []Bid) (all []purchasing.Sign) {
 		kind, name string
 		step       func(low, high int64) *big.Rat
 	}{
-		{"steps", "等差", func(low, high int64) *big.Rat { return big.NewRat(high-low, 1) }},
-		{"ratio", "等比", func(low, high int64) *big.Rat { return big.NewRat(high-low, low) }},
+		{kind: "steps", name: "等差", step: func(low, high int64) *big.Rat { return big.NewRat(high-low, 1) }},
+		{kind: "ratio", name: "等比", step: func(low, high int64) *big.Rat { return big.NewRat(high-low, low) }},
 	} {
 		step := func(i int) *big.Rat { return pattern.step(priced[i].Price, priced[i+1].Price) }
 		for first := 0; first+2 < len(priced); {

@@ -87,7 +87,7 @@ func (b *Book) entitlement() (fen int64) {
 		return b.closing.total
 	}
 	for _, s := range b.Stages {
-		if s.Reversed || s.Advance && s.Supplement == "" {
+		if s.Reversed || (s.Advance && s.Supplement == "") {
 			continue
 		}
 		for _, item := range s.Items {

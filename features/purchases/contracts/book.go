@@ -138,8 +138,16 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 
 // hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
 func (e Entry) hasSameContent(o Entry) bool {
-	e.Seq, e.By, e.At, e.Pending, e.Demands, e.Restates = o.Seq, o.By, o.At, o.Pending, o.Demands, o.Restates
-	e.Warnings, e.Gross, e.Said, e.Kept = o.Warnings, o.Gross, o.Said, o.Kept
+	e.Seq = o.Seq
+	e.By = o.By
+	e.At = o.At
+	e.Pending = o.Pending
+	e.Demands = o.Demands
+	e.Restates = o.Restates
+	e.Warnings = o.Warnings
+	e.Gross = o.Gross
+	e.Said = o.Said
+	e.Kept = o.Kept
 	e.DaysOff = o.DaysOff
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
@@ -234,7 +242,9 @@ func (s *Stage) addWork(w Work) {
 func (s *Stage) setVerdicts(e Entry) {
 	for _, j := range e.Acceptance.Items {
 		item := &s.Items[j.Item-1]
-		item.Verdict, item.Why, item.isNet = j.Verdict, j.Why, !e.Gross
+		item.Verdict = j.Verdict
+		item.Why = j.Why
+		item.isNet = !e.Gross
 		item.Worth = item.worthBy(j, e.Gross)
 		item.Taken = max(item.Worth-item.SetOff, 0)
 		s.Accepted += item.Taken

@@ -80,7 +80,8 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if b.closing == nil && b.sumExcess() == 0 {
 		return conflictf(CodeEntry, "现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
 	}
-	if err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today)); err != nil {
+	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today))
+	if err != nil {
 		return err
 	}
 	if isBlank(r.Voucher) {

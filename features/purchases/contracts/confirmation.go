@@ -60,12 +60,12 @@ func (b *Book) checkConfirmed() error {
 
 // IsAgreement reports whether an entry is the contract itself or a supplement to it. Both have the same reviewers.
 func (b *Book) IsAgreement(seq int) bool {
-	return seq == Registration || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil
+	return seq == Registration || (seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil)
 }
 
 // NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a write-off or a postponement.
 func (b *Book) NeedsHead(seq int) bool {
-	return b.IsAgreement(seq) || b.Postpones(seq) || seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil
+	return b.IsAgreement(seq) || b.Postpones(seq) || (seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil)
 }
 
 // checkSupplementConfirmed refuses a payment for a milestone whose supplement awaits its review or was rejected in it.

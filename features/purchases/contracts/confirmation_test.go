@@ -19,15 +19,15 @@ func TestNothingIsPaidBeforeItsReview(t *testing.T) {
 	direct := unreviewed(t).after(passed(t, 2))
 	more := started(t).after(pending(supplement(t)), passed(t, 2), passed(t, 3))
 	attempts{
-		"without a case":           {direct, paid(t, 2, 1, "P1"), "没有办件"},
-		"with an advance":          {unregistered(t).after(pending(Entry{Agreed: &terms})), paid(t, 2, 1, "P1"), "预付款没有经过审批"},
-		"approved in its case":     {unregistered(t).after(Entry{Agreed: &terms}, passed(t, 2)), paid(t, 2, 1, "P1"), ""},
-		"approved":                 {direct.after(review(1, true)), paid(t, 2, 1, "P1"), ""},
-		"rejected":                 {direct.after(review(1, false)), paid(t, 2, 1, "P1"), "合同复核没有通过"},
-		"a supplement":             {more, paid(t, 3, 1, "P1"), "B-1 复核同意以后"},
-		"the rest of its contract": {more, paid(t, 2, 1, "P1"), ""},
-		"an approved supplement":   {more.after(review(2, true)), paid(t, 3, 1, "P1"), ""},
-		"a rejected supplement":    {more.after(review(2, false)), paid(t, 3, 1, "P1"), "冲销第 2 笔"},
+		"without a case":           {in: direct, entry: paid(t, 2, 1, "P1"), says: "没有办件"},
+		"with an advance":          {in: unregistered(t).after(pending(Entry{Agreed: &terms})), entry: paid(t, 2, 1, "P1"), says: "预付款没有经过审批"},
+		"approved in its case":     {in: unregistered(t).after(Entry{Agreed: &terms}, passed(t, 2)), entry: paid(t, 2, 1, "P1"), says: ""},
+		"approved":                 {in: direct.after(review(1, true)), entry: paid(t, 2, 1, "P1"), says: ""},
+		"rejected":                 {in: direct.after(review(1, false)), entry: paid(t, 2, 1, "P1"), says: "合同复核没有通过"},
+		"a supplement":             {in: more, entry: paid(t, 3, 1, "P1"), says: "B-1 复核同意以后"},
+		"the rest of its contract": {in: more, entry: paid(t, 2, 1, "P1"), says: ""},
+		"an approved supplement":   {in: more.after(review(2, true)), entry: paid(t, 3, 1, "P1"), says: ""},
+		"a rejected supplement":    {in: more.after(review(2, false)), entry: paid(t, 3, 1, "P1"), says: "冲销第 2 笔"},
 	}.check(t)
 }
 

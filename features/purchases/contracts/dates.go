@@ -122,7 +122,7 @@ func (b *Book) acceptedValue(e Entry) (fen int64) {
 // checkSettlementDay refuses a settlement that is dated before an acceptance or a payment.
 func (b *Book) checkSettlementDay(day calendar.Date) error {
 	for _, e := range b.EntriesInForce() {
-		if e.Acceptance != nil && day.Before(e.Acceptance.Day) || e.Payment != nil && day.Before(e.Payment.Day) {
+		if (e.Acceptance != nil && day.Before(e.Acceptance.Day)) || (e.Payment != nil && day.Before(e.Payment.Day)) {
 			return invalidf(CodeDay, "结算日期不能早于第 %d 笔%s的日期。", e.Seq, e.What())
 		}
 	}

@@ -24,7 +24,7 @@ func (e Entry) asPayment() *Payment {
 func (b *Book) paymentsWithVoucher(e Entry, year int) (found []Payment) {
 	for _, o := range b.Entries {
 		old := o.asPayment()
-		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) || year != anyYear && old.Day.Year != year {
+		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) || (year != anyYear && old.Day.Year != year) {
 			continue
 		}
 		if identity.SameReference(old.Voucher, e.asPayment().Voucher) {

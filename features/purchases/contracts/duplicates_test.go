@@ -59,15 +59,15 @@ func TestAProviderKeepsItsNameAndCode(t *testing.T) {
 		earlier               *play
 		name, code, why, says string
 	}{
-		"the same":        {p, firm.Name, firm.Code, "", ""},
-		"another firm":    {p, other, otherCode, "", ""},
-		"another name":    {p, other, firm.Code, "无", differs},
-		"another code":    {p, firm.Name, otherCode, "", differs},
-		"with a reason":   {p, other, firm.Code, "去年更名", ""},
-		"no code now":     {p, firm.Name, "", "", ""},
-		"no code then":    {registered(t, func(c *Terms) { c.Case, c.Provider.Code = caseNumber, "" }), firm.Name, firm.Code, "", ""},
-		"a void contract": {p.after(voided()), other, firm.Code, "", ""},
-		"another buyer's": {registered(t, func(c *Terms) { c.Unit = "XW-02" }), other, firm.Code, "", ""},
+		"the same":        {earlier: p, name: firm.Name, code: firm.Code},
+		"another firm":    {earlier: p, name: other, code: otherCode},
+		"another name":    {earlier: p, name: other, code: firm.Code, why: "无", says: differs},
+		"another code":    {earlier: p, name: firm.Name, code: otherCode, says: differs},
+		"with a reason":   {earlier: p, name: other, code: firm.Code, why: "去年更名"},
+		"no code now":     {earlier: p, name: firm.Name},
+		"no code then":    {earlier: registered(t, func(c *Terms) { c.Case, c.Provider.Code = caseNumber, "" }), name: firm.Name, code: firm.Code},
+		"a void contract": {earlier: p.after(voided()), name: other, code: firm.Code},
+		"another buyer's": {earlier: registered(t, func(c *Terms) { c.Unit = "XW-02" }), name: other, code: firm.Code},
 	} {
 		t.Run(name, func(t *testing.T) {
 			terms := Terms{Unit: "XW-01", Provider: Provider{Name: c.name, Code: c.code}, Renamed: c.why}

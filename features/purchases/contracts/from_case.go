@@ -49,7 +49,7 @@ func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 		fact := b.Subject(o)
 		isSameFact := fact.What() == e.What() && fact.milestoneNumber() == e.milestoneNumber()
 		isByHand := !o.FromCase && o.By != procedure.SystemEngine
-		return isSameFact && isByHand && (o.Acceptance != nil && !b.Undone(o.Seq) || !o.At.Before(c.Answer.Typed))
+		return isSameFact && isByHand && ((o.Acceptance != nil && !b.Undone(o.Seq)) || !o.At.Before(c.Answer.Typed))
 	})
 }
 

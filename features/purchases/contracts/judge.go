@@ -21,7 +21,8 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 			return invalidf(CodeDay, "签订日期不能晚于今天。")
 		}
 		err := e.Agreed.Check(l.PurchaseRule, l.PayMost)
-		if no, note := procedure.AsError(err), l.Local.Note("term", "term_long"); no != nil && no.Code == rules.CodeTerm && note != "" {
+		no, note := procedure.AsError(err), l.Local.Note("term", "term_long")
+		if no != nil && no.Code == rules.CodeTerm && note != "" {
 			return invalidf(no.Code, "%s%s。", strings.TrimSuffix(no.Message, "。"), note)
 		}
 		return err
@@ -144,7 +145,8 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), fromRuleError(rules.CheckMoney("支付金额", p.Fen)), b.checkDaySinceSigning(p.Day, today)); err != nil {
+	err = cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), fromRuleError(rules.CheckMoney("支付金额", p.Fen)), b.checkDaySinceSigning(p.Day, today))
+	if err != nil {
 		return err
 	}
 	if isBlank(p.Voucher) {
@@ -189,7 +191,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 		if stage.Reversed {
 			continue
 		}
-		if stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number) || stage.Name == s.Milestone.Name {
+		if (stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number)) || stage.Name == s.Milestone.Name {
 			return conflictf(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
 		}
 		if stage.Supplement != "" {

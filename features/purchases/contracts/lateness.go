@@ -118,7 +118,7 @@ func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 	}
 	isVoided := e.Void != nil && e.By != procedure.SystemEngine
 	isAcceptedLate := b.judgesAcceptances() && e.Acceptance != nil && e.Acceptance.Milestone == milestone && e.Acceptance.Day.After(was.Due)
-	if b.Stages[milestone-1].Due.After(was.Due) || b.isAwaited(was) && (isVoided || isAcceptedLate) {
+	if b.Stages[milestone-1].Due.After(was.Due) || (b.isAwaited(was) && (isVoided || isAcceptedLate)) {
 		b.missed = append(b.missed, missedDay{milestoneDay: milestoneDay{milestone, was.Due}, seq: e.Seq, isWork: true})
 	}
 }

@@ -38,27 +38,27 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		due             int // 0: nothing is owed
 		wasLate, awaits bool
 	}{
-		"reversed on the same day":      {[]Entry{undo(0, 2), accept(5)}, 35, false, false},
-		"reversed before the day":       {[]Entry{undo(29, 2), accept(29)}, 30, false, true},
-		"reversed after the day":        {[]Entry{undo(34, 2), accept(34)}, 30, true, true},
-		"reversed twice":                {[]Entry{undo(34, 2), accept(34), undo(34, 4), accept(34)}, 30, true, true},
-		"reversed behind a payment":     {[]Entry{pay(34), undo(34, 3), undo(34, 2), accept(34)}, 30, true, true},
-		"entered again with its day":    {[]Entry{undo(9, 2), at(9, accept(0))}, 30, false, false},
-		"not entered again":             {[]Entry{undo(34, 2)}, 0, true, false},
-		"the head agrees":               {[]Entry{undo(34, 2), accept(34), review(true)}, 64, false, false},
-		"the head refuses":              {[]Entry{undo(34, 2), accept(34), review(false)}, 30, true, false},
-		"corrected in the case":         {[]Entry{corrected, accept(34)}, 64, false, false},
-		"paid without the review":       {[]Entry{undo(29, 2), accept(29), pay(31)}, 0, true, true},
-		"the head agrees afterwards":    {[]Entry{undo(29, 2), accept(29), pay(31), review(true)}, 0, false, false},
-		"paid by the kept day":          {[]Entry{undo(29, 2), accept(29), pay(30)}, 0, false, false},
-		"paid after both days":          {[]Entry{undo(29, 2), accept(29), pay(60)}, 0, true, false},
-		"a part paid after both days":   {[]Entry{undo(29, 2), accept(29), part, review(true)}, 59, true, false},
-		"a late payment is reversed":    {[]Entry{pay(31), undo(32, 3)}, 30, true, false},
-		"a late payment is dated back":  {[]Entry{pay(31), undo(32, 3), at(32, pay(30))}, 0, true, true},
-		"the head agrees to its day":    {[]Entry{pay(31), undo(32, 3), at(32, pay(30)), agreesToPayment}, 0, false, false},
-		"paid on the last day":          {[]Entry{pay(30)}, 0, false, false},
-		"a payment's day was mistyped":  {[]Entry{pay(31), undo(31, 3), at(31, pay(30))}, 0, false, false},
-		"overdue work gets a later day": {[]Entry{at(1, Entry{Change: &Change{Milestone: 1, Due: start}})}, 30, true, false},
+		"reversed on the same day":      {entries: []Entry{undo(0, 2), accept(5)}, due: 35, wasLate: false, awaits: false},
+		"reversed before the day":       {entries: []Entry{undo(29, 2), accept(29)}, due: 30, wasLate: false, awaits: true},
+		"reversed after the day":        {entries: []Entry{undo(34, 2), accept(34)}, due: 30, wasLate: true, awaits: true},
+		"reversed twice":                {entries: []Entry{undo(34, 2), accept(34), undo(34, 4), accept(34)}, due: 30, wasLate: true, awaits: true},
+		"reversed behind a payment":     {entries: []Entry{pay(34), undo(34, 3), undo(34, 2), accept(34)}, due: 30, wasLate: true, awaits: true},
+		"entered again with its day":    {entries: []Entry{undo(9, 2), at(9, accept(0))}, due: 30, wasLate: false, awaits: false},
+		"not entered again":             {entries: []Entry{undo(34, 2)}, due: 0, wasLate: true, awaits: false},
+		"the head agrees":               {entries: []Entry{undo(34, 2), accept(34), review(true)}, due: 64, wasLate: false, awaits: false},
+		"the head refuses":              {entries: []Entry{undo(34, 2), accept(34), review(false)}, due: 30, wasLate: true, awaits: false},
+		"corrected in the case":         {entries: []Entry{corrected, accept(34)}, due: 64, wasLate: false, awaits: false},
+		"paid without the review":       {entries: []Entry{undo(29, 2), accept(29), pay(31)}, due: 0, wasLate: true, awaits: true},
+		"the head agrees afterwards":    {entries: []Entry{undo(29, 2), accept(29), pay(31), review(true)}, due: 0, wasLate: false, awaits: false},
+		"paid by the kept day":          {entries: []Entry{undo(29, 2), accept(29), pay(30)}, due: 0, wasLate: false, awaits: false},
+		"paid after both days":          {entries: []Entry{undo(29, 2), accept(29), pay(60)}, due: 0, wasLate: true, awaits: false},
+		"a part paid after both days":   {entries: []Entry{undo(29, 2), accept(29), part, review(true)}, due: 59, wasLate: true, awaits: false},
+		"a late payment is reversed":    {entries: []Entry{pay(31), undo(32, 3)}, due: 30, wasLate: true, awaits: false},
+		"a late payment is dated back":  {entries: []Entry{pay(31), undo(32, 3), at(32, pay(30))}, due: 0, wasLate: true, awaits: true},
+		"the head agrees to its day":    {entries: []Entry{pay(31), undo(32, 3), at(32, pay(30)), agreesToPayment}, due: 0, wasLate: false, awaits: false},
+		"paid on the last day":          {entries: []Entry{pay(30)}, due: 0, wasLate: false, awaits: false},
+		"a payment's day was mistyped":  {entries: []Entry{pay(31), undo(31, 3), at(31, pay(30))}, due: 0, wasLate: false, awaits: false},
+		"overdue work gets a later day": {entries: []Entry{at(1, Entry{Change: &Change{Milestone: 1, Due: start}})}, due: 30, wasLate: true, awaits: false},
 	} {
 		entries := append([]Entry{{Agreed: &terms}, accept(0)}, c.entries...)
 		for i := range entries {
@@ -244,12 +244,12 @@ func TestAPaymentIsNotMissedAfterItsRejection(t *testing.T) {
 		next    Entry
 		wasLate bool
 	}{
-		"rejected on the last day": {contract.after(enteredOn(last, review(1, false))), voided(), false},
-		"rejected when overdue":    {contract.after(enteredOn(late, review(1, false))), voided(), true},
-		"approved":                 {contract.after(review(1, true)), voided(), true},
-		"its supplement":           {more.after(review(2, false)), undo(3), false},
-		"another supplement":       {more.after(passed(t, 2), review(2, false)), undo(4), true},
-		"a supplement's contract":  {unreviewed(t).after(supplement(t), passed(t, 3), review(1, false)), undo(3), false},
+		"rejected on the last day": {in: contract.after(enteredOn(last, review(1, false))), next: voided(), wasLate: false},
+		"rejected when overdue":    {in: contract.after(enteredOn(late, review(1, false))), next: voided(), wasLate: true},
+		"approved":                 {in: contract.after(review(1, true)), next: voided(), wasLate: true},
+		"its supplement":           {in: more.after(review(2, false)), next: undo(3), wasLate: false},
+		"another supplement":       {in: more.after(passed(t, 2), review(2, false)), next: undo(4), wasLate: true},
+		"a supplement's contract":  {in: unreviewed(t).after(supplement(t), passed(t, 3), review(1, false)), next: undo(3), wasLate: false},
 	} {
 		b := c.in.after(enteredOn(late, c.next)).book
 		assert.Equal(t, c.wasLate, b.Summary("").WasLate, name)

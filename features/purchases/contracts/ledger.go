@@ -37,7 +37,7 @@ func (b *Book) post(seq int, from, to Account, fen int64) {
 	if fen == 0 {
 		return
 	}
-	b.Postings = append(b.Postings, Posting{seq, from, to, fen})
+	b.Postings = append(b.Postings, Posting{Seq: seq, From: from, To: to, Fen: fen})
 	b.Balances[from] -= fen
 	b.Balances[to] += fen
 }

@@ -66,7 +66,7 @@ func (b *Book) findLastCause(milestone int) Entry {
 	last := b.Entries[0]
 	for _, e := range b.Entries {
 		subject := b.Subject(e)
-		isCause := subject.Acceptance != nil || e.Undo != nil && subject.Payment != nil
+		isCause := subject.Acceptance != nil || (e.Undo != nil && subject.Payment != nil)
 		if isCause && subject.milestoneNumber() == milestone {
 			last = e
 		}

@@ -33,7 +33,8 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 	}
 	for _, firm := range t.Provider.firms() {
 		sameName := func(k known) bool { return identity.SameName(k.Name, firm.Name) }
-		if code, valid := identity.CreditCode(firm.Code); !valid || code != firm.Code || // Check refuses it
+		code, valid := identity.CreditCode(firm.Code)
+		if !valid || code != firm.Code || // Check refuses it
 			slices.ContainsFunc(all, func(k known) bool { return k.Code == firm.Code && sameName(k) }) {
 			continue
 		}

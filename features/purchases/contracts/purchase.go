@@ -78,8 +78,12 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 	for _, e := range b.EntriesInForce() {
 		switch {
 		case e.Acceptance != nil && e.Acceptance.Milestone == place:
-			m.Judged, m.Asked, m.Satisfied = e.At, e.Acceptance.Asked, e.Acceptance.Satisfied
-			m.Day, m.Group, m.Opinion = e.Acceptance.Day, e.Acceptance.Group, e.Acceptance.Opinion
+			m.Judged = e.At
+			m.Asked = e.Acceptance.Asked
+			m.Satisfied = e.Acceptance.Satisfied
+			m.Day = e.Acceptance.Day
+			m.Group = e.Acceptance.Group
+			m.Opinion = e.Acceptance.Opinion
 			m.Said = e.Said
 		case e.Payment != nil && e.Payment.Milestone == place:
 			m.Payments = append(m.Payments, b.DescribeEntry(e, nil))
@@ -109,7 +113,7 @@ func (b *Book) LastAuthor(ofAcceptance bool) string {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		judges := e.Acceptance != nil || e.Reduction != nil
 		settles := e.Work == nil && e.Change == nil && e.Fund == nil
-		if judges || settles && !ofAcceptance {
+		if judges || (settles && !ofAcceptance) {
 			return e.By.User
 		}
 	}
@@ -200,7 +204,7 @@ func (b *Book) Restates(e Entry, taken purchasing.Taken) (bool, error) {
 	case subject.Settlement != nil:
 		return taken.Settled, nil
 	case subject.Acceptance != nil:
-		return taken.Accepted || taken.Assessed && e.Undo != nil, nil
+		return taken.Accepted || (taken.Assessed && e.Undo != nil), nil
 	case subject.Payment != nil:
 		return taken.Paid, nil
 	case subject.Return != nil || subject.WriteOff != nil:

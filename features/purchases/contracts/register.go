@@ -62,7 +62,10 @@ func isWithinTerm(term, agreed rules.Term) bool {
 		}
 		days[i] = day
 	}
-	from, until, agreedFrom, agreedUntil := days[0], days[1], days[2], days[3]
+	from := days[0]
+	until := days[1]
+	agreedFrom := days[2]
+	agreedUntil := days[3]
 	const leapDay = 1
 	delay := agreedFrom.DaysUntil(from)
 	return delay >= 0 && from.Before(agreedFrom.AddMonths(12)) && agreedUntil.DaysUntil(until) <= delay+min(delay, leapDay)

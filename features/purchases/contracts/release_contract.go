@@ -52,7 +52,9 @@ func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	default:
 		return c, false
 	}
-	c.ID, c.Documents, c.Related = cmp.Or(a.contractID, c.ID), a.contractNotices, a.renewals
+	c.ID = cmp.Or(a.contractID, c.ID)
+	c.Documents = a.contractNotices
+	c.Related = a.renewals
 	if c.number != "" && c.number != c.ID {
 		c.Description = "合同编号：" + c.number
 	}
@@ -69,9 +71,9 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 		var t ocdsTransaction
 		switch s := b.Subject(e); {
 		case s.Payment != nil:
-			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Payment.Day.Start(), ocdsValueOfFen(s.Payment.Fen), buyer, supplier}
+			t = ocdsTransaction{ID: fmt.Sprint(s.Seq), Date: s.Payment.Day.Start(), Value: ocdsValueOfFen(s.Payment.Fen), Payer: buyer, Payee: supplier}
 		case s.Return != nil:
-			t = ocdsTransaction{fmt.Sprint(s.Seq), s.Return.Day.Start(), ocdsValueOfFen(s.Return.Fen), supplier, buyer}
+			t = ocdsTransaction{ID: fmt.Sprint(s.Seq), Date: s.Return.Day.Start(), Value: ocdsValueOfFen(s.Return.Fen), Payer: supplier, Payee: buyer}
 		default:
 			continue
 		}
@@ -90,7 +92,7 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 		c.Value = ocdsValueOfFen(b.closing.total)
 	}
 	t := b.Termination()
-	if t != nil || b.Finished() && !b.Unsettled() {
+	if t != nil || (b.Finished() && !b.Unsettled()) {
 		c.Status = "terminated" // the standard's word for a contract that has been fulfilled, too
 	}
 	if t != nil && t.Day.String() < b.Term.From {
@@ -107,7 +109,7 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 	for _, e := range b.EntriesInForce() {
 		id := fmt.Sprint(e.Seq)
 		amend := func(at time.Time, rationale, format string, args ...any) {
-			c.Amendments = append(c.Amendments, ocdsAmendment{id, at, rationale, fmt.Sprintf(format, args...)})
+			c.Amendments = append(c.Amendments, ocdsAmendment{ID: id, Date: at, Rationale: rationale, Description: fmt.Sprintf(format, args...)})
 		}
 		switch {
 		case e.Supplement != nil:
@@ -149,7 +151,7 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 	switch {
 	case done == s.Sum() && !last.IsZero():
 		m.Status, m.DateMet = "met", &last
-	case done > 0 || !s.Advance && slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.statedValue() > 0 }):
+	case done > 0 || (!s.Advance && slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.statedValue() > 0 })):
 		m.Status = "partiallyMet"
 	case reviewed:
 		m.Status = "notMet"

@@ -85,7 +85,7 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 	}
 	for i, party := range r.Parties { // existing API clients read the identifier of every party
 		if party.Identifier == (ocdsIdentifier{}) {
-			r.Parties[i].Identifier = ocdsIdentifier{nameScheme, party.ID, party.Name}
+			r.Parties[i].Identifier = ocdsIdentifier{Scheme: nameScheme, ID: party.ID, LegalName: party.Name}
 		}
 	}
 	return pub.newPackage([]ocdsRelease{r}), nil
@@ -114,7 +114,7 @@ func buildProcesses(pub Publication, sources []Source, preview string) ([]*proce
 			if n.Contract != nil {
 				n.Contract, signed = s.contractWithNumber(n, preview), n
 			}
-			changes = append(changes, change{n.ID, n.Process, n.At, n.Retries, func(p *process) ([]string, error) { return p.applyNotice(n), nil }})
+			changes = append(changes, change{id: n.ID, process: n.Process, at: n.At, retries: n.Retries, apply: func(p *process) ([]string, error) { return p.applyNotice(n), nil }})
 		}
 		for _, b := range s.Books {
 			if n, found := s.noticeOf(b.Book, b.ID == preview); found {
@@ -242,7 +242,11 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 		if len(tags) == 0 || p.tender.Status == "" || reflect.DeepEqual(now, p.last) {
 			continue
 		}
-		r.OCID, r.ID, r.Date, r.Tag, r.earlier = pub.Prefix+"-"+p.id, c.id, releaseTime(c.at), tags, p.merged
+		r.OCID = pub.Prefix + "-" + p.id
+		r.ID = c.id
+		r.Date = releaseTime(c.at)
+		r.Tag = tags
+		r.earlier = p.merged
 		if n := len(p.releases); n > 0 && !r.Date.After(p.releases[n-1].Date) {
 			r.Date = p.releases[n-1].Date.Add(time.Second)
 		}
@@ -263,5 +267,5 @@ func (pub Publication) newProcess(c change) *process {
 
 // relation returns an OCDS link to another process.
 func (pub Publication) relation(process, relationship string) ocdsRelated {
-	return ocdsRelated{process, []string{relationship}, "ocid", pub.Prefix + "-" + process}
+	return ocdsRelated{ID: process, Relationship: []string{relationship}, Scheme: "ocid", Identifier: pub.Prefix + "-" + process}
 }

@@ -85,14 +85,14 @@ func (p *process) noticeDocuments(n purchasing.Notice, kind string) []ocdsDocume
 	if n.Heading == "" || n.Repeats {
 		return nil
 	}
-	return []ocdsDocument{{n.ID, kind, n.Heading, p.page(n.Case), releaseTime(n.At), "text/html"}}
+	return []ocdsDocument{{ID: n.ID, Type: kind, Title: n.Heading, URL: p.page(n.Case), Published: releaseTime(n.At), Format: "text/html"}}
 }
 
 // ocdsMethod maps a procurement method to "direct", "limited" or "open". invited says that a public invitation was issued, so that anybody
 // could take part: that makes every method but sole source "open".
 func ocdsMethod(c rules.Channel, invited bool) string {
 	switch {
-	case c == rules.SoleSource || c == rules.Grant && !invited:
+	case c == rules.SoleSource || (c == rules.Grant && !invited):
 		return "direct"
 	case c == rules.BelowLimit && !invited:
 		return "limited"
@@ -115,7 +115,10 @@ func (p *process) applyNotice(n purchasing.Notice) (tags []string) {
 	switch {
 	case n.Step == purchasing.Planned:
 		tags = []string{map[bool]string{true: "planning", false: "planningUpdate"}[t.Status == ""]}
-		t.Title, t.Status, t.Category, p.planning.Rationale = n.Title, "planning", "services", n.Need
+		t.Title = n.Title
+		t.Status = "planning"
+		t.Category = "services"
+		p.planning.Rationale = n.Need
 		kind := "hearingNotice"
 		if n.Budget > 0 {
 			t.Status, p.planning.Budget.Amount, kind = "planned", ocdsValueOfFen(n.Budget), "plannedProcurementNotice"
@@ -184,14 +187,14 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	}
 	t.Status, t.Lots = "active", nil
 	for i, lot := range n.Lots {
-		t.Lots = append(t.Lots, ocdsLot{fmt.Sprint(i + 1), lot.Title, lot.Need, "active", ocdsValueOfFen(cmp.Or(lot.Ceiling, lot.Budget))})
+		t.Lots = append(t.Lots, ocdsLot{ID: fmt.Sprint(i + 1), Title: lot.Title, Description: lot.Need, Status: "active", Value: ocdsValueOfFen(cmp.Or(lot.Ceiling, lot.Budget))})
 	}
 	return "tender"
 }
 
 // addAmendment adds the correction in n to the tender's amendments. scope begins its description, and may name a lot.
 func (p *process) addAmendment(n purchasing.Notice, scope string) {
-	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{n.ID, releaseTime(n.At), "澄清、修改采购文件", scope + cmp.Or(n.Change, "更正公告")})
+	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{ID: n.ID, Date: releaseTime(n.At), Rationale: "澄清、修改采购文件", Description: scope + cmp.Or(n.Change, "更正公告")})
 }
 
 // amendLot updates the value of the lot that n corrects, adds an amendment unless n.Repeats, and returns the release's tag.
@@ -223,7 +226,7 @@ func (p *process) setFinalStatus(lot int, status string) {
 	t := &p.tender
 	t.Lots = slices.Clone(t.Lots)
 	for i := range t.Lots {
-		if lot == i+1 || lot == 0 && t.Lots[i].Status == "active" {
+		if lot == i+1 || (lot == 0 && t.Lots[i].Status == "active") {
 			t.Lots[i].Status = status
 		}
 	}
@@ -239,7 +242,7 @@ func (p *process) setFinalStatus(lot int, status string) {
 // state returns the current state of the process as an OCDS release without id, date and tags.
 func (p *process) state() ocdsRelease {
 	r := ocdsRelease{InitiationType: "tender", Language: "zh", Buyer: p.buyer, Planning: p.planning, Tender: p.tender, Related: p.related,
-		Parties: []ocdsParty{{p.buyer, ocdsIdentifier{unitScheme, p.buyer.ID, p.buyer.Name}, []string{"buyer"}}}}
+		Parties: []ocdsParty{{ocdsRef: p.buyer, Identifier: ocdsIdentifier{Scheme: unitScheme, ID: p.buyer.ID, LegalName: p.buyer.Name}, Roles: []string{"buyer"}}}}
 	for _, a := range p.awards {
 		o := ocdsAward{ID: a.ID, Status: "active", Date: a.at, Value: ocdsValueOfFen(a.Fen), Suppliers: a.suppliers, Documents: a.notices}
 		if a.lot > 0 {
@@ -288,7 +291,7 @@ func (r *ocdsRelease) addPartyRole(ref ocdsRef, code, role string) {
 		i, r.Parties = len(r.Parties), append(r.Parties, ocdsParty{ocdsRef: ref})
 	}
 	if code != "" {
-		r.Parties[i].Identifier = ocdsIdentifier{creditScheme, code, ref.Name}
+		r.Parties[i].Identifier = ocdsIdentifier{Scheme: creditScheme, ID: code, LegalName: ref.Name}
 	}
 	if !slices.Contains(r.Parties[i].Roles, role) {
 		r.Parties[i].Roles = append(r.Parties[i].Roles, role)

@@ -47,8 +47,10 @@ func contractNotice(award string) notice {
 
 func TestNoticesSetTheStateOfATender(t *testing.T) {
 	t.Parallel()
-	whole, lots := invitation(), invitation(purchasing.InvitedLot{Budget: 60, Ceiling: 55}, purchasing.InvitedLot{Budget: 40})
-	hearing, plan := notice{Step: purchasing.Planned, Heading: "征求意见"}, notice{Step: purchasing.Planned, Heading: "采购意向", Budget: 1}
+	whole := invitation()
+	lots := invitation(purchasing.InvitedLot{Budget: 60, Ceiling: 55}, purchasing.InvitedLot{Budget: 40})
+	hearing := notice{Step: purchasing.Planned, Heading: "征求意见"}
+	plan := notice{Step: purchasing.Planned, Heading: "采购意向", Budget: 1}
 	cancelled := func(lot int) notice { return notice{Step: purchasing.Cancelled, Lot: lot} }
 	amended := func(lot int, repeats bool) notice {
 		return notice{Step: purchasing.Amended, Heading: "更正公告", Channel: rules.Talks, Budget: 40, Ceiling: 30, Lot: lot, Repeats: repeats}
@@ -63,16 +65,16 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 		documents  string
 		amendments int
 	}{
-		"a hearing":             {[]notice{hearing}, "planning", "planning", 0, "hearingNotice", 0},
-		"a plan":                {[]notice{hearing, plan}, "planningUpdate", "planned", 0, "hearingNotice plannedProcurementNotice", 0},
-		"an invitation":         {[]notice{whole}, "tender", "active", 100, "tenderNotice", 0},
-		"a correction":          {[]notice{whole, amended(0, false)}, "tenderAmendment", "active", 30, "tenderNotice tenderNotice", 1},
-		"a lot's correction":    {[]notice{lots, amended(2, false)}, "tenderAmendment", "active active active", 85, "tenderNotice tenderNotice", 1},
-		"a lot's copy of one":   {[]notice{lots, amended(2, true)}, "tenderAmendment", "active active active", 85, "tenderNotice", 0},
-		"a cancelled lot":       {[]notice{lots, copied, cancelled(1)}, "tenderUpdate", "active cancelled active", 95, "tenderNotice", 0},
-		"all is cancelled":      {[]notice{lots, cancelled(0)}, "tenderCancellation", "cancelled cancelled cancelled", 95, "tenderNotice", 0},
-		"the rest is cancelled": {[]notice{lots, awardOf("A", 1), cancelled(0)}, "tenderCancellation", "complete complete cancelled", 95, "tenderNotice", 0},
-		"a failure":             {[]notice{whole, {Step: purchasing.Failed, Heading: "终止公告"}}, "tenderUpdate", "unsuccessful", 100, "tenderNotice cancellationDetails", 0},
+		"a hearing":             {notices: []notice{hearing}, tag: "planning", status: "planning", documents: "hearingNotice"},
+		"a plan":                {notices: []notice{hearing, plan}, tag: "planningUpdate", status: "planned", documents: "hearingNotice plannedProcurementNotice"},
+		"an invitation":         {notices: []notice{whole}, tag: "tender", status: "active", value: 100, documents: "tenderNotice"},
+		"a correction":          {notices: []notice{whole, amended(0, false)}, tag: "tenderAmendment", status: "active", value: 30, documents: "tenderNotice tenderNotice", amendments: 1},
+		"a lot's correction":    {notices: []notice{lots, amended(2, false)}, tag: "tenderAmendment", status: "active active active", value: 85, documents: "tenderNotice tenderNotice", amendments: 1},
+		"a lot's copy of one":   {notices: []notice{lots, amended(2, true)}, tag: "tenderAmendment", status: "active active active", value: 85, documents: "tenderNotice"},
+		"a cancelled lot":       {notices: []notice{lots, copied, cancelled(1)}, tag: "tenderUpdate", status: "active cancelled active", value: 95, documents: "tenderNotice"},
+		"all is cancelled":      {notices: []notice{lots, cancelled(0)}, tag: "tenderCancellation", status: "cancelled cancelled cancelled", value: 95, documents: "tenderNotice"},
+		"the rest is cancelled": {notices: []notice{lots, awardOf("A", 1), cancelled(0)}, tag: "tenderCancellation", status: "complete complete cancelled", value: 95, documents: "tenderNotice"},
+		"a failure":             {notices: []notice{whole, {Step: purchasing.Failed, Heading: "终止公告"}}, tag: "tenderUpdate", status: "unsuccessful", value: 100, documents: "tenderNotice cancellationDetails"},
 	} {
 		r := published(t, c.notices...)
 		status := r.Tender.Status
@@ -112,7 +114,7 @@ func TestAVoidResultEndsItsAwardAndContract(t *testing.T) {
 	r := published(t, invitation(), awardOf("A", 1), contractNotice("A"), awardOf("B", 0), contractNotice("B"), notice{Withdrawn: []string{"A"}})
 	require.Equal(t, []string{"awardCancellation"}, r.Tag)
 	require.Equal(t, ocdsAward{ID: "A", Status: "cancelled", Date: releaseTime(hour(2)), Value: ocdsValueOfFen(50), Suppliers: []ocdsRef{{"A-1", "示例-暖阳"}},
-		Lots: []string{"1"}, Documents: []ocdsDocument{{"n2", "awardNotice", "结果公告", "/P", releaseTime(hour(2)), "text/html"}}}, r.Awards[0])
+		Lots: []string{"1"}, Documents: []ocdsDocument{{ID: "n2", Type: "awardNotice", Title: "结果公告", URL: "/P", Published: releaseTime(hour(2)), Format: "text/html"}}}, r.Awards[0])
 	require.Equal(t, []string{"HT-1 terminated", "B active"}, slicex.Map(r.Contracts, func(c ocdsContract) string { return c.ID + " " + c.Status }))
 	require.Empty(t, r.Contracts[0].Description)
 	require.Zero(t, r.Contracts[0].Period)

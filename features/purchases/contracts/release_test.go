@@ -55,14 +55,14 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 		until      string
 		amendments int
 	}{
-		"ended before it began":  {ended("2026-11-30"), "terminated notMet notMet", "", 1},
-		"ended on its first day": {ended("2026-12-01"), "terminated notMet notMet", "2026-12-01 23:59:59", 1},
-		"ended after its term":   {ended("2027-12-01"), "terminated notMet notMet", "2027-11-30 23:59:59", 1},
-		"a dropped milestone":    {p.after(cutBy(t, Cut{2, 1, 456_000_00})), "active scheduled notMet", "2027-11-30 23:59:59", 1},
-		"paid by the advance":    {advanced(t).after(reducedTo(t, 2, 1)), "active met partiallyMet scheduled", "2027-11-30 23:59:59", 0},
-		"part of an advance":     {granted(t).after(paid(t, 1, 1, "P1")), "active partiallyMet scheduled", "2027-11-30 23:59:59", 0},
-		"an unsettled grant":     {spent, "active met met", "2027-11-30 23:59:59", 0},
-		"settled at nothing":     {granted(t).after(settledAt(t, 0)), "terminated notMet notMet", "2027-11-30 23:59:59", 1},
+		"ended before it began":  {in: ended("2026-11-30"), status: "terminated notMet notMet", until: "", amendments: 1},
+		"ended on its first day": {in: ended("2026-12-01"), status: "terminated notMet notMet", until: "2026-12-01 23:59:59", amendments: 1},
+		"ended after its term":   {in: ended("2027-12-01"), status: "terminated notMet notMet", until: "2027-11-30 23:59:59", amendments: 1},
+		"a dropped milestone":    {in: p.after(cutBy(t, Cut{2, 1, 456_000_00})), status: "active scheduled notMet", until: "2027-11-30 23:59:59", amendments: 1},
+		"paid by the advance":    {in: advanced(t).after(reducedTo(t, 2, 1)), status: "active met partiallyMet scheduled", until: "2027-11-30 23:59:59", amendments: 0},
+		"part of an advance":     {in: granted(t).after(paid(t, 1, 1, "P1")), status: "active partiallyMet scheduled", until: "2027-11-30 23:59:59", amendments: 0},
+		"an unsettled grant":     {in: spent, status: "active met met", until: "2027-11-30 23:59:59", amendments: 0},
+		"settled at nothing":     {in: granted(t).after(settledAt(t, 0)), status: "terminated notMet notMet", until: "2027-11-30 23:59:59", amendments: 1},
 	} {
 		contract := c.in.book.toOCDSContract("A", ocdsRef{}, ocdsRef{})
 		status, until := contract.Status, ""

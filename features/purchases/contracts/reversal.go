@@ -38,7 +38,7 @@ func (b *Book) Undoable(seq int) bool {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil && e.Undo == nil && e.Review == nil && (e.Fund == nil && e.WriteOff == nil || !b.isRefused(seq))
+	return e.Agreed == nil && e.Undo == nil && e.Review == nil && ((e.Fund == nil && e.WriteOff == nil) || !b.isRefused(seq))
 }
 
 // isInFinalSum reports whether the final sum was computed from an entry.
@@ -78,7 +78,7 @@ func (b *Book) checkUndo(u Undo) error {
 
 // dependsOn reports whether a later entry makes no sense without an earlier one.
 func (b *Book) dependsOn(later, e Entry) bool {
-	recovers := later.Return != nil || later.WriteOff != nil && !b.isRefused(later.Seq)
+	recovers := later.Return != nil || (later.WriteOff != nil && !b.isRefused(later.Seq))
 	switch {
 	case recovers && (e.Acceptance != nil || e.Reduction != nil || e.Settlement != nil || e.Termination != nil):
 		return true
@@ -110,7 +110,8 @@ func (b *Book) milestoneAddedBy(seq int) int {
 // checkPaidWithinAccepted refuses a state in which, on some day, more was paid for a milestone than accepted.
 func (b *Book) checkPaidWithinAccepted(milestone int) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
-		if p := e.Payment; p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
+		p := e.Payment
+		if p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
 			return conflictf(CodeAbove, "这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。", e.Seq, rules.Yuan(p.Fen))
 		}
 	}
@@ -132,14 +133,18 @@ func (b *Book) reverse(seq int, e Entry) {
 	switch {
 	case e.Supplement != nil:
 		s := &b.Stages[b.milestoneAddedBy(e.Seq)-1]
-		s.Reversed, s.Accepted, s.PayBy = true, 0, calendar.Date{}
+		s.Reversed = true
+		s.Accepted = 0
+		s.PayBy = calendar.Date{}
 		for i := range s.Items {
 			s.Items[i].Verdict, s.Items[i].Worth, s.Items[i].Taken = Stopped, 0, 0
 		}
 	case e.Fund != nil:
 		b.Funds = b.grantedFunds()
 	case e.Settlement != nil || e.Termination != nil:
-		b.Stages, b.Freed, b.closing = b.closing.before, 0, nil
+		b.Stages = b.closing.before
+		b.Freed = 0
+		b.closing = nil
 		for i := range b.Stages {
 			b.recountWork(i + 1)
 		}
@@ -169,7 +174,10 @@ func (b *Book) reverse(seq int, e Entry) {
 // recountWork recomputes a milestone's counts of people served and their feedback from the work entries in force.
 func (b *Book) recountWork(milestone int) {
 	s := &b.Stages[milestone-1]
-	s.Served, s.Asked, s.Satisfied, s.Heard = 0, 0, 0, nil
+	s.Served = 0
+	s.Asked = 0
+	s.Satisfied = 0
+	s.Heard = nil
 	for _, e := range b.EntriesInForce() {
 		if e.Work != nil && e.Work.Milestone == milestone {
 			s.addWork(*e.Work)

@@ -97,7 +97,7 @@ var subItem = regexp.MustCompile(`^\s*([（(]?其中|[（(][0-9][)）]|[①-⑨]
 // isSubItem reports whether a row only details the item above it: it begins with 其中, (1) or ①, and the table's first row does not.
 // It adds one question about all such rows to t, and returns false if the user has answered that they are separate items.
 func isSubItem(t *table.Table, row *table.Row) bool {
-	if subItem.MatchString(t.Rows[0].Text(colItem)) || !subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中") {
+	if subItem.MatchString(t.Rows[0].Text(colItem)) || (!subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中")) {
 		return false
 	}
 	answer, _ := t.Ask(table.Question{Row: row.Number, Column: t.Head(colItem), About: "part",

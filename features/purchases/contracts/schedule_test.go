@@ -45,21 +45,21 @@ func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
 		file, answer string
 		want         result
 	}{
-		"the same day again":       {first + "上半年,2027-05-31,助浴,20", "", result{yuan: 120}},
-		"no day":                   {first + "下半年,,助浴,20", "", result{yuan: 100, bad: 1}},
-		"an impossible day":        {first + "上半年,2027-02-30,助浴,20", "", result{yuan: 100, bad: 1}},
-		"no amount":                {first + "上半年,2027-05-31,助浴,", "", result{yuan: 100, bad: 1}},
-		"no first name":            {head + ",2027-05-31,照护,100\n下半年,2027-11-30,助浴,20", "", result{yuan: 20, bad: 1}},
-		"the right total":          {first + "合计,,,100", "", result{yuan: 100}},
-		"another total":            {first + "合计,,,101", "items", result{yuan: 100, questions: 1}},
-		"a total with a wrong row": {first + "下半年,,助浴,20\n合计,,,120", "", result{yuan: 100, bad: 1}},
-		"a detail":                 {first + ",,①助浴,20", "yes", result{yuan: 100, questions: 1, left: 1}},
-		"no detail":                {first + ",,①助浴,20", "no", result{yuan: 120, questions: 1}},
-		"a detail by its name":     {first + "其中,,助浴,20", "yes", result{yuan: 100, questions: 1, left: 1}},
-		"numbered items":           {head + "上半年,2027-05-31,①照护,100\n,,②助浴,20", "", result{yuan: 120}},
-		"an advance by its name":   {first + "预付款,2026-12-10,启动,20", table.Yes, result{yuan: 120, advance: 20, questions: 1}},
-		"two items in advance":     {prepaid + "签约,,器材,20,是", "", result{yuan: 120, advance: 120}},
-		"only one of them":         {prepaid + "签约,,器材,20,否", "", result{yuan: 100, advance: 100, bad: 1}},
+		"the same day again":       {file: first + "上半年,2027-05-31,助浴,20", answer: "", want: result{yuan: 120}},
+		"no day":                   {file: first + "下半年,,助浴,20", answer: "", want: result{yuan: 100, bad: 1}},
+		"an impossible day":        {file: first + "上半年,2027-02-30,助浴,20", answer: "", want: result{yuan: 100, bad: 1}},
+		"no amount":                {file: first + "上半年,2027-05-31,助浴,", answer: "", want: result{yuan: 100, bad: 1}},
+		"no first name":            {file: head + ",2027-05-31,照护,100\n下半年,2027-11-30,助浴,20", answer: "", want: result{yuan: 20, bad: 1}},
+		"the right total":          {file: first + "合计,,,100", answer: "", want: result{yuan: 100}},
+		"another total":            {file: first + "合计,,,101", answer: "items", want: result{yuan: 100, questions: 1}},
+		"a total with a wrong row": {file: first + "下半年,,助浴,20\n合计,,,120", answer: "", want: result{yuan: 100, bad: 1}},
+		"a detail":                 {file: first + ",,①助浴,20", answer: "yes", want: result{yuan: 100, questions: 1, left: 1}},
+		"no detail":                {file: first + ",,①助浴,20", answer: "no", want: result{yuan: 120, questions: 1}},
+		"a detail by its name":     {file: first + "其中,,助浴,20", answer: "yes", want: result{yuan: 100, questions: 1, left: 1}},
+		"numbered items":           {file: head + "上半年,2027-05-31,①照护,100\n,,②助浴,20", answer: "", want: result{yuan: 120}},
+		"an advance by its name":   {file: first + "预付款,2026-12-10,启动,20", answer: table.Yes, want: result{yuan: 120, advance: 20, questions: 1}},
+		"two items in advance":     {file: prepaid + "签约,,器材,20,是", answer: "", want: result{yuan: 120, advance: 120}},
+		"only one of them":         {file: prepaid + "签约,,器材,20,否", answer: "", want: result{yuan: 100, advance: 100, bad: 1}},
 	} {
 		s, err := ReadSchedule(t.Context(), "节点.csv", []byte(c.file), nil)
 		require.NoError(t, err, name)

@@ -94,7 +94,7 @@ func (b *Book) EarnedAdvance() (fen int64, isExact bool) {
 		for _, item := range s.Items {
 			isOpenQuestion := item.Verdict == Reduced && item.isNet && item.SetOff > 0
 			isExact = isExact && !isOpenQuestion
-			if item.Verdict == Passed || isOpenQuestion && followed && item.Taken > 0 {
+			if item.Verdict == Passed || (isOpenQuestion && followed && item.Taken > 0) {
 				fen += item.SetOff
 			}
 		}
@@ -110,7 +110,7 @@ func (b *Book) AcceptedValue() int64 {
 
 // Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
-	return b.Channel != rules.Grant && !b.Void && (!b.IsAllJudged() || b.closing == nil && b.LastReducedMilestone() > 0)
+	return b.Channel != rules.Grant && !b.Void && (!b.IsAllJudged() || (b.closing == nil && b.LastReducedMilestone() > 0))
 }
 
 // LastReducedMilestone returns the position of the milestone that is due last, if some of it was accepted at a reduced

@@ -225,17 +225,17 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 	stated, unstated := advanced(t).after(passed(t, 2)), quarterly(t, 0).after(passed(t, 2))
 	net := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1)))
 	attempts{
-		"a fen below the stated share": {stated, terminated(t, 101_999_99), "不能少于"},
-		"the stated share":             {stated, terminated(t, 102_000_00), ""},
-		"a fen above it":               {stated, terminated(t, 102_000_01), "不能多于"},
-		"all, if no share is stated":   {unstated, terminated(t, 100_000_00), ""},
-		"more than the advance":        {unstated, terminated(t, 100_000_01), "须在 0 至"},
-		"a reversed advance":           {started(t).after(prepaidSupplement(t), undo(2)), terminated(t, 1), "预付款 0.00 元"},
-		"less than nothing":            {unstated, terminated(t, -1), "须在 0 至"},
-		"nothing was accepted":         {advanced(t), terminated(t, 1), "须全部退回"},
-		"a full value has its share":   {advanced(t).after(reducedTo(t, 2, 1)), terminated(t, 1), "不能多于"},
-		"also when another follows":    {advanced(t).after(reducedTo(t, 2, 200_000_00), reducedTo(t, 3, 200_000_00)), terminated(t, 1), "不能多于"},
-		"a net amount leaves it open":  {net, terminated(t, 1), ""},
+		"a fen below the stated share": {in: stated, entry: terminated(t, 101_999_99), says: "不能少于"},
+		"the stated share":             {in: stated, entry: terminated(t, 102_000_00), says: ""},
+		"a fen above it":               {in: stated, entry: terminated(t, 102_000_01), says: "不能多于"},
+		"all, if no share is stated":   {in: unstated, entry: terminated(t, 100_000_00), says: ""},
+		"more than the advance":        {in: unstated, entry: terminated(t, 100_000_01), says: "须在 0 至"},
+		"a reversed advance":           {in: started(t).after(prepaidSupplement(t), undo(2)), entry: terminated(t, 1), says: "预付款 0.00 元"},
+		"less than nothing":            {in: unstated, entry: terminated(t, -1), says: "须在 0 至"},
+		"nothing was accepted":         {in: advanced(t), entry: terminated(t, 1), says: "须全部退回"},
+		"a full value has its share":   {in: advanced(t).after(reducedTo(t, 2, 1)), entry: terminated(t, 1), says: "不能多于"},
+		"also when another follows":    {in: advanced(t).after(reducedTo(t, 2, 200_000_00), reducedTo(t, 3, 200_000_00)), entry: terminated(t, 1), says: "不能多于"},
+		"a net amount leaves it open":  {in: net, entry: terminated(t, 1), says: ""},
 	}.check(t)
 	earned, _ := net.after(passed(t, 3)).book.EarnedAdvance()
 	require.Equal(t, int64(204_000_00), earned, "a half that another has followed was not cut short")
@@ -248,22 +248,22 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 	ofCase := registered(t, func(c *Terms) { c.Case = caseNumber }).after(firstHalf(t), passed(t, 2))
 	short := p.after(firstHalf(t), reducedTo(t, 2, 1))
 	attempts{
-		"all is accepted":                  {ofCase, termination(t), "全部服务已经验收"},
-		"annulled in its case":             {ofCase, annulled(t), ""},
-		"annulled without a case":          {done, annulled(t), "全部服务已经验收"},
-		"only an earlier part is reduced":  {advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)), termination(t), "全部服务已经验收"},
-		"an earlier supplement is reduced": {done.after(supplement(t), moved(t, 3, "2027-09-01"), reducedTo(t, 3, 1)), termination(t), "全部服务已经验收"},
-		"on the last day":                  {short, terminatedOn(t, "2027-11-30"), ""},
-		"after it":                         {short, terminatedOn(t, "2027-12-01"), "已经期满"},
-		"as the second half begins":        {short, terminatedOn(t, "2027-05-31"), ""},
-		"before it":                        {p.after(reducedTo(t, 2, 1)), terminatedOn(t, "2027-05-30"), "2027-05-31 以后才有"},
-		"it was worth nothing":             {p.after(reducedTo(t, 2, 0)), terminatedOn(t, "2027-05-30"), ""},
-		"before finished work":             {p.after(passed(t, 2)), terminatedOn(t, "2027-06-02"), "全额验收"},
-		"on its early acceptance":          {p.after(passed(t, 2)), terminatedOn(t, "2027-06-03"), ""},
-		"before an advance is due":         {advanced(t).after(reducedTo(t, 2, 1)), terminatedOn(t, "2026-12-01"), ""},
-		"as a supplement is signed":        {more.after(reducedTo(t, 3, 1)), terminatedOn(t, "2027-05-01"), ""},
-		"before it is signed":              {more.after(reducedTo(t, 3, 1)), terminatedOn(t, "2027-04-30"), "2027-05-01 以后才有"},
-		"an unused supplement":             {more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)), terminatedOn(t, "2027-03-01"), ""},
+		"all is accepted":                  {in: ofCase, entry: termination(t), says: "全部服务已经验收"},
+		"annulled in its case":             {in: ofCase, entry: annulled(t), says: ""},
+		"annulled without a case":          {in: done, entry: annulled(t), says: "全部服务已经验收"},
+		"only an earlier part is reduced":  {in: advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)), entry: termination(t), says: "全部服务已经验收"},
+		"an earlier supplement is reduced": {in: done.after(supplement(t), moved(t, 3, "2027-09-01"), reducedTo(t, 3, 1)), entry: termination(t), says: "全部服务已经验收"},
+		"on the last day":                  {in: short, entry: terminatedOn(t, "2027-11-30"), says: ""},
+		"after it":                         {in: short, entry: terminatedOn(t, "2027-12-01"), says: "已经期满"},
+		"as the second half begins":        {in: short, entry: terminatedOn(t, "2027-05-31"), says: ""},
+		"before it":                        {in: p.after(reducedTo(t, 2, 1)), entry: terminatedOn(t, "2027-05-30"), says: "2027-05-31 以后才有"},
+		"it was worth nothing":             {in: p.after(reducedTo(t, 2, 0)), entry: terminatedOn(t, "2027-05-30"), says: ""},
+		"before finished work":             {in: p.after(passed(t, 2)), entry: terminatedOn(t, "2027-06-02"), says: "全额验收"},
+		"on its early acceptance":          {in: p.after(passed(t, 2)), entry: terminatedOn(t, "2027-06-03"), says: ""},
+		"before an advance is due":         {in: advanced(t).after(reducedTo(t, 2, 1)), entry: terminatedOn(t, "2026-12-01"), says: ""},
+		"as a supplement is signed":        {in: more.after(reducedTo(t, 3, 1)), entry: terminatedOn(t, "2027-05-01"), says: ""},
+		"before it is signed":              {in: more.after(reducedTo(t, 3, 1)), entry: terminatedOn(t, "2027-04-30"), says: "2027-05-01 以后才有"},
+		"an unused supplement":             {in: more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)), entry: terminatedOn(t, "2027-03-01"), says: ""},
 	}.check(t)
 	for _, over := range []*play{granted(t), short.after(voided()), short.after(termination(t))} {
 		require.False(t, over.book.Terminable())

@@ -124,7 +124,7 @@ func (m Milestone) Sum() int64 {
 
 // cite returns article in brackets for an error message. It returns "" for a grant, and for 政府采购法 below the purchase limit.
 func (t Terms) cite(article string) string {
-	if t.Channel == rules.Grant || t.Channel == rules.BelowLimit && strings.HasPrefix(article, "政府采购法") {
+	if t.Channel == rules.Grant || (t.Channel == rules.BelowLimit && strings.HasPrefix(article, "政府采购法")) {
 		return ""
 	}
 	return "（" + article + "）"
@@ -160,7 +160,8 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
 		return invalidf(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
 	}
-	if err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)), fromRuleError(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r)); err != nil {
+	err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)), fromRuleError(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r))
+	if err != nil {
 		return err
 	}
 	from, _ := calendar.ParseDate(t.Term.From)

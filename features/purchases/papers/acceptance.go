@@ -139,5 +139,7 @@ func (d *Acceptance) leaveBlank(stage contracts.Stage) {
 			d.Items, agreed = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(item.Price()), Verdict: "□合格\n□整改\n□减价接收"}), agreed+item.Price()
 		}
 	}
-	d.Agreed, d.Asked, d.Satisfied = yuan(agreed), "＿＿", "＿＿"
+	d.Agreed = yuan(agreed)
+	d.Asked = "＿＿"
+	d.Satisfied = "＿＿"
 }

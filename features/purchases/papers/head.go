@@ -22,17 +22,17 @@ type Words struct {
 func methodTerms(c rules.Channel) Words {
 	switch c {
 	case rules.Tender:
-		return Words{"招标文件", "投标文件", "评标委员会", "中标", "评标报告"}
+		return Words{Documents: "招标文件", Response: "投标文件", Group: "评标委员会", Win: "中标", Report: "评标报告"}
 	case rules.Negotiation:
-		return Words{"谈判文件", "响应文件", "谈判小组", "成交", "评审报告"}
+		return Words{Documents: "谈判文件", Response: "响应文件", Group: "谈判小组", Win: "成交", Report: "评审报告"}
 	case rules.SoleSource:
-		return Words{"单一来源采购文件", "响应文件", "协商小组", "成交", "协商情况记录"}
+		return Words{Documents: "单一来源采购文件", Response: "响应文件", Group: "协商小组", Win: "成交", Report: "协商情况记录"}
 	case rules.BelowLimit:
-		return Words{"询价通知", "报价文件", "比选小组", "成交", "比选报告"}
+		return Words{Documents: "询价通知", Response: "报价文件", Group: "比选小组", Win: "成交", Report: "比选报告"}
 	case rules.Grant:
-		return Words{"征集公告", "申报书", "专家组", "资助", "评审报告"}
+		return Words{Documents: "征集公告", Response: "申报书", Group: "专家组", Win: "资助", Report: "评审报告"}
 	}
-	return Words{"磋商文件", "响应文件", "磋商小组", "成交", "评审报告"}
+	return Words{Documents: "磋商文件", Response: "响应文件", Group: "磋商小组", Win: "成交", Report: "评审报告"}
 }
 
 // Head holds the placeholders that all documents of a purchase have.

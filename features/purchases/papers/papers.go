@@ -108,7 +108,7 @@ func newListFunc[T any](s Source, papers func(context.Context, caseFile) ([]actD
 		}
 		found, err := papers(ctx, f)
 		for _, p := range found {
-			if stage := unsentIn(ctx).Stage; stage == "" || p.Draft && p.Stage == stage {
+			if stage := unsentIn(ctx).Stage; stage == "" || (p.Draft && p.Stage == stage) {
 				all = append(all, p.toDocument())
 			}
 		}

@@ -69,7 +69,7 @@ func (p Placement) Check(issued, today calendar.Date) error {
 // Link returns p.Where if it is an http or https URL without credentials or spaces, and "" otherwise.
 func (p Placement) Link() string {
 	u, err := url.Parse(p.Where)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil || strings.ContainsFunc(p.Where, unicode.IsSpace) {
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Hostname() == "" || u.User != nil || strings.ContainsFunc(p.Where, unicode.IsSpace) {
 		return ""
 	}
 	return p.Where

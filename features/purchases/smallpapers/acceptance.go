@@ -78,7 +78,9 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 		data.Final, data.Capital = rules.Yuan(f.Final), rules.CapitalYuan(f.Final)
 		data.Opinion = "本单已作废，不得据以付款。验收以后不再购买：" + procedure.FullStop(since[len(since)-1].Opinion)
 	case len(data.Failures) > 0:
-		doc.Title, doc.At, data.Failed = "验收单（不合格）", data.Failures[len(data.Failures)-1].Day, true
+		doc.Title = "验收单（不合格）"
+		doc.At = data.Failures[len(data.Failures)-1].Day
+		data.Failed = true
 	default:
 		return nil, nil
 	}

@@ -36,7 +36,7 @@ func defineQuotes() document.Kind {
 	return document.Define(document.Spec[comparison]{
 		Key: "small.quotes", Title: "比价记录", Procedures: []procedure.Kind{purchasing.Small}, Template: quotesTemplate, OnePage: true, List: listQuotes,
 		Sample: comparison{Purchase: samplePurchase, Amount: "5,200.00", WhyChosen: "报价最低的一家当天不能送货。", Assessment: "本次 5,200.00 元，属于第二档。", Clerk: "丁一",
-			Quotes: []quote{{"南山文具", "5,000.00", "最低"}, {"东风商行", "5,200.00", "选定"}, {"西湖广告", "5,800.00", ""}}},
+			Quotes: []quote{{Name: "南山文具", Price: "5,000.00", Note: "最低"}, {Name: "东风商行", Price: "5,200.00", Note: "选定"}, {Name: "西湖广告", Price: "5,800.00", Note: ""}}},
 	})
 }
 
@@ -44,7 +44,7 @@ func defineQuotes() document.Kind {
 // a reason for their lack.
 func listQuotes(_ context.Context, c document.Case) ([]document.Document[comparison], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
-	if err != nil || len(f.Quotes) == 0 && strings.TrimSpace(f.WhyFew) == "" {
+	if err != nil || (len(f.Quotes) == 0 && strings.TrimSpace(f.WhyFew) == "") {
 		return nil, err
 	}
 	at, clerk := c.StartedAt, c.InitiatorName
@@ -71,7 +71,7 @@ func rankQuotes(f purchasing.SmallForm) (rows []quote) {
 		if q.Name == f.Supplier {
 			notes = append(notes, "选定")
 		}
-		rows = append(rows, quote{q.Name, rules.Yuan(q.Price), strings.Join(notes, "，")})
+		rows = append(rows, quote{Name: q.Name, Price: rules.Yuan(q.Price), Note: strings.Join(notes, "，")})
 	}
 	return rows
 }

@@ -100,7 +100,8 @@ func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name st
 		if err != nil {
 			return err
 		}
-		if err := tx.Model(&row).Update("body", w.safe.Lock(memberKey+of.Case).SealText(id, string(body))).Error; err != nil {
+		err = tx.Model(&row).Update("body", w.safe.Lock(memberKey+of.Case).SealText(id, string(body))).Error
+		if err != nil {
 			return fmt.Errorf("save a member of a committee: %w", err)
 		}
 		return core.Audit(tx, record.AuditEntry{Kind: record.AuditSupplier, What: "评审：" + m.History[before].What, Thing: of.Case, Name: identity.MaskName(m.Name)})

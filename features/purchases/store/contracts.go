@@ -210,7 +210,8 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		if err := store.SaveWarnedPayment(tx, *payment); err != nil {
 			return err
 		}
-		if err := store.EnqueueInTx(tx, notify.ReportPayment(*payment, "", "疑点见合同台账", last.Told)...); err != nil {
+		err := store.EnqueueInTx(tx, notify.ReportPayment(*payment, "", "疑点见合同台账", last.Told)...)
+		if err != nil {
 			return err
 		}
 	}

@@ -19,11 +19,13 @@ const formerSummary = `summary NOT LIKE '%"was_late":%'`
 func (w *Writer) UpgradeContracts(ctx context.Context, log *slog.Logger) error {
 	const batch = 64
 	var ids []string
-	if err := w.db.Read(ctx).Model(&contractRow{}).Where(formerSummary).Order("id").Pluck("id", &ids).Error; err != nil {
+	err := w.db.Read(ctx).Model(&contractRow{}).Where(formerSummary).Order("id").Pluck("id", &ids).Error
+	if err != nil {
 		return fmt.Errorf("look for contracts of earlier releases: %w", err)
 	}
 	for part := range slices.Chunk(ids, batch) {
-		if err := w.db.Transaction(ctx, func(tx *gorm.DB) error { return renewSummaries(ctx, tx, log, part) }); err != nil {
+		err := w.db.Transaction(ctx, func(tx *gorm.DB) error { return renewSummaries(ctx, tx, log, part) })
+		if err != nil {
 			return err
 		}
 	}

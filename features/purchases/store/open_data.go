@@ -31,7 +31,8 @@ func (r *Reader) OpenDataPrefix(ctx context.Context, district string) (string, e
 func (w *Writer) SetOpenDataPrefix(ctx context.Context, district, prefix string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var old settingRow
-		if err := tx.Where("id = ?", prefixSettingKey(district)).Limit(1).Find(&old).Error; err != nil || old.Value == prefix {
+		err := tx.Where("id = ?", prefixSettingKey(district)).Limit(1).Find(&old).Error
+		if err != nil || old.Value == prefix {
 			return err
 		}
 		if err := db.Replace(tx, "id").Create(&settingRow{prefixSettingKey(district), prefix}).Error; err != nil {

@@ -36,7 +36,8 @@ func (r *Reader) PlacementsByCase(ctx context.Context, numbers []string) (map[st
 	byCase := map[string][]placement.Placement{}
 	for some := range slices.Chunk(numbers, casesPerQuery) {
 		var rows []placementRow
-		if err := r.db.Read(ctx).Where("case_number IN ?", db.Padded(some)).Order("seq, id").Find(&rows).Error; err != nil {
+		err := r.db.Read(ctx).Where("case_number IN ?", db.Padded(some)).Order("seq, id").Find(&rows).Error
+		if err != nil {
 			return nil, fmt.Errorf("read the placements: %w", err)
 		}
 		for _, row := range rows {

@@ -195,8 +195,8 @@ func sampleApproval() approval {
 		Tables:     []resultTable{{Title: "表决", Heads: []resultRow{newResultRow("计得", "须达到", "结论")}, Rows: []resultRow{newResultRow("同意 45/59 人", "30 人", "达到")}}},
 		Objections: []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
 		Lines:      lines, MainLines: lines, Attachments: []string{"依据.pdf"},
-		Corrections: []changeRow{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{"经费", "8,000.00 元", "9,600.00 元"}}}},
-		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{"审定", "区准入办", "准入\n同意。", "于二", day + " 15:00"}},
-		Deadlines: []deadline{{"形式审查", day + " 10:00", "3 个工作日", "2026年9月24日（周四）", "按期结束", "本区准入办法"}},
+		Corrections: []changeRow{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{Title: "经费", Before: "8,000.00 元", After: "9,600.00 元"}}}},
+		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{Stage: "审定", Unit: "区准入办", Text: "准入\n同意。", By: "于二", At: day + " 15:00"}},
+		Deadlines: []deadline{{Title: "形式审查", From: day + " 10:00", Length: "3 个工作日", Due: "2026年9月24日（周四）", State: "按期结束", Basis: "本区准入办法"}},
 		Seals:     []string{"申请单位", "受理单位", "审定单位"}, AsOf: day + " 15:00", Events: 12}
 }

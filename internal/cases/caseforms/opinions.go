@@ -168,7 +168,7 @@ func listObjections(tasks []cases.TaskView) (all []line) {
 	answered := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.State != record.TaskDone })
 	for _, t := range slices.Concat(latestByStage(answered)...) {
 		option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
-		isAgainst := t.Answer == procedure.Object || option.Danger && t.Answer != procedure.Abandon
+		isAgainst := t.Answer == procedure.Object || (option.Danger && t.Answer != procedure.Abandon)
 		if isAgainst && t.Stage != procedure.ConfirmationStage {
 			text := t.Holder.UnitName + "（" + t.Title + "）：" + describeOutcome(t) + "\n" + t.Opinion
 			all = append(all, line{Title: "不同意见", Text: strings.TrimSpace(text)})

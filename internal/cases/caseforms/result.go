@@ -60,13 +60,15 @@ func (a *approval) addResult(b procedure.Brief) {
 
 func newResultRow(cells ...string) resultRow {
 	four := slices.Concat(cells, make([]string, 4))
-	return resultRow{cells, four[0], four[1], four[2], four[3]}
+	return resultRow{Cells: cells, First: four[0], Second: four[1], Third: four[2], Fourth: four[3]}
 }
 
 // listChangeRows converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.
 func listChangeRows(changes []cases.FormChange) (all []changeRow) {
 	for _, c := range slices.Backward(changes) {
-		values := slicex.Map(c.Values, func(v procedure.ChangedValue) change { return change{v.Title, cmp.Or(v.Was, "—"), v.Now} })
+		values := slicex.Map(c.Values, func(v procedure.ChangedValue) change {
+			return change{Title: v.Title, Before: cmp.Or(v.Was, "—"), After: v.Now}
+		})
 		all = append(all, changeRow{Version: c.Version, By: c.By, At: formatMoment(c.At), Why: c.Why, Changes: values})
 	}
 	return all

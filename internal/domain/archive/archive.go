@@ -180,7 +180,7 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 	}
 	delete(files, proofFile)
 	verifier, err := note.NewVerifier(a.Key())
-	if err != nil || key != "" && key != a.Key() {
+	if err != nil || (key != "" && key != a.Key()) {
 		return nil, errors.New("档案不是用这个公钥签名的")
 	}
 	signed, err := note.Open([]byte(a.proof.Note), note.VerifierList(verifier))

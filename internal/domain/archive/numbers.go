@@ -44,7 +44,7 @@ func findNumbers(text []rune) (found [][2]int) {
 		switch {
 		case '0' <= r && r <= '9', (r == 'X' || r == 'x') && len(run.digits) > 0:
 			run.digits, run.at, gap = append(run.digits, byte(unicode.ToUpper(r))), append(run.at, i), 0
-		case gap < maxGap && (isDigitSeparator(r) || r == 't' && i > 0 && text[i-1] == '\\'): // a tab, as JSON has it
+		case gap < maxGap && (isDigitSeparator(r) || (r == 't' && i > 0 && text[i-1] == '\\')): // a tab, as JSON has it
 			gap++
 		default:
 			found = append(found, run.findNumbers()...)
@@ -68,7 +68,7 @@ func (d digitRun) findNumbers() (found [][2]int) {
 			if digits := d.digits[from:to]; len(digits) >= minDigits {
 				bounded := startsGroup(from) && startsGroup(to)
 				isUnseparated := groups == 1 && len(unseparatedNumber.Find(digits)) == len(digits)
-				isGrouped := bounded && (completeNumber.Match(digits) || groups <= 3 && landline.Match(digits))
+				isGrouped := bounded && (completeNumber.Match(digits) || (groups <= 3 && landline.Match(digits)))
 				if isUnseparated || isGrouped {
 					found = append(found, [2]int{d.at[from], d.at[to-1] + 1})
 				}

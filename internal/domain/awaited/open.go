@@ -29,7 +29,7 @@ func (o Open) isMarkedOptional(p procedure.Procedure, t record.Task) bool {
 	stage, _ := p.Stage(t.Stage)
 	during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
 	isDue := stage.Amends != nil && t.Due != nil
-	return stage.Optional && !isDue || slices.ContainsFunc(o.Waits, during)
+	return (stage.Optional && !isDue) || slices.ContainsFunc(o.Waits, during)
 }
 
 func (o Open) hasOpenWait() bool {

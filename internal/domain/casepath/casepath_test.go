@@ -121,17 +121,17 @@ func TestACaseShowsItsPathAndWhatCanStillFollow(t *testing.T) {
 		large                int64
 		phases, steps, edges string
 	}{
-		"a step that applies": {"+check", 1, "one:current two:ahead three:ahead",
-			"check:current refused:ahead mend:ahead counsel:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
-			"check-counsel check-mend check-refused mend-check counsel-left counsel-right left-decide right-decide decide-display decide-check display-办结"},
-		"a skipped step and past branches": {toDecision, 0, "one:done two:current three:ahead",
-			"check:done left:done right:done decide:current inquiry:ahead display:ahead 办结:ahead",
-			"check>left check>right left>decide right>decide decide-display decide-check display-办结"},
-		"a return": {toDecision + "decide=return +check", 0, "one:current two:ahead three:ahead",
-			"check:current refused:ahead mend:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
-			"check-mend check-refused mend-check check>left check>right left>decide right>decide decide-display decide>check display-办结"},
-		"a refusal":    {"+check check=refuse .refused", 0, "one:stopped", "check:done refused:done", "check>refused"},
-		"an early end": {"+check .lapsed", 0, "one:stopped", "check:stopped 已失效:done", "check>已失效"},
+		"a step that applies": {script: "+check", large: 1, phases: "one:current two:ahead three:ahead",
+			steps: "check:current refused:ahead mend:ahead counsel:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
+			edges: "check-counsel check-mend check-refused mend-check counsel-left counsel-right left-decide right-decide decide-display decide-check display-办结"},
+		"a skipped step and past branches": {script: toDecision, phases: "one:done two:current three:ahead",
+			steps: "check:done left:done right:done decide:current inquiry:ahead display:ahead 办结:ahead",
+			edges: "check>left check>right left>decide right>decide decide-display decide-check display-办结"},
+		"a return": {script: toDecision + "decide=return +check", phases: "one:current two:ahead three:ahead",
+			steps: "check:current refused:ahead mend:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
+			edges: "check-mend check-refused mend-check check>left check>right left>decide right>decide decide-display decide>check display-办结"},
+		"a refusal":    {script: "+check check=refuse .refused", phases: "one:stopped", steps: "check:done refused:done", edges: "check>refused"},
+		"an early end": {script: "+check .lapsed", phases: "one:stopped", steps: "check:stopped 已失效:done", edges: "check>已失效"},
 	} {
 		filing := procedure.Filing{Figures: map[string]int64{"large": tc.large}}
 		proc := procedure.Procedure{Ends: map[procedure.CaseState]string{procedure.Lapsed: "已失效"}}

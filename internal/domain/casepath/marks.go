@@ -99,7 +99,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 		}
 	case s.Offered && !slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return a != procedure.Silent }): // nobody has made use of it
 		return &procedure.StepMark{State: procedure.MarkAhead}
-	case p.liesAheadAgain(s) || isReturning && p.closed == nil && v.hasLapsed:
+	case p.liesAheadAgain(s) || (isReturning && p.closed == nil && v.hasLapsed):
 		mark.State, mark.From = procedure.MarkAhead, ""
 	case !v.stands():
 		mark.State, mark.Day = procedure.MarkStopped, dayOf(v.left)
@@ -193,7 +193,7 @@ func (p *Path) markPhases(g *procedure.Graph) {
 				if s.Kind == procedure.StepEnd && p.closed.state != procedure.Completed {
 					phase.State = procedure.MarkStopped
 				}
-			case isCurrent(s) || !stands && s.ID == p.last:
+			case isCurrent(s) || (!stands && s.ID == p.last):
 				phase.State, reached = procedure.MarkCurrent, i
 			}
 		}

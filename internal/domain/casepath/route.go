@@ -49,7 +49,7 @@ func (p *Path) follow(x *exit, step string, overDone bool) bool {
 // joinToPath marks the way to a step at which an intervention has put the case, from the nearest step whose answer stands.
 func (p *Path) joinToPath(step string) {
 	for i, e := range p.graph.Edges {
-		if p.intervention == nil || e.To == step && p.taken[i] {
+		if p.intervention == nil || (e.To == step && p.taken[i]) {
 			return
 		}
 	}

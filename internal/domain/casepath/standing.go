@@ -37,7 +37,7 @@ func (p *Path) openTask(_ procedure.Event, t procedure.Opened) {
 	if step := p.graph.StepOfStage(t.Stage); step != nil && p.visits[step.ID] != nil {
 		v := p.visits[step.ID]
 		v.tasks = slices.DeleteFunc(v.tasks, func(o laneTask) bool { return o.unit == t.Set.Unit && o.round != t.Round })
-		v.tasks = append(v.tasks, laneTask{t.Task, t.Set.Unit, t.Round})
+		v.tasks = append(v.tasks, laneTask{task: t.Task, unit: t.Set.Unit, round: t.Round})
 		v.hasLapsed = false
 	}
 }
@@ -59,7 +59,7 @@ func (p *Path) setLapsed(v *visit, units []string, lapsed bool) {
 func (p *Path) restore(passed *procedure.GraphStep) {
 	for _, s := range p.graph.Steps {
 		v := p.visits[s.ID]
-		if v != nil && v.hasLapsed && (s.ID == passed.ID || s.Group != "" && s.Group == passed.Group) {
+		if v != nil && v.hasLapsed && (s.ID == passed.ID || (s.Group != "" && s.Group == passed.Group)) {
 			p.setLapsed(v, nil, false)
 		}
 	}
@@ -87,7 +87,7 @@ func (p *Path) followReturn(step *procedure.GraphStep) {
 	case p.leadsTo(step.ID, from):
 		units := slices.DeleteFunc([]string{p.units[p.returned.Task]}, func(unit string) bool { return unit == "" })
 		for id, v := range p.visits {
-			isRepeated := id == step.ID || p.returned.Mode != procedure.Straight && p.leadsTo(step.ID, id) && p.leadsTo(id, from)
+			isRepeated := id == step.ID || (p.returned.Mode != procedure.Straight && p.leadsTo(step.ID, id) && p.leadsTo(id, from))
 			if isRepeated && id != from {
 				p.setLapsed(v, units, true)
 			}

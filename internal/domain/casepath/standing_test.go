@@ -19,22 +19,22 @@ func TestOnlyWhatWasDoneAndStandsIsShownAsDone(t *testing.T) {
 	const both = "+left +right left=agree right=agree +decide "
 	const advised = toCounsel + "counsel=agree " + both
 	for name, tc := range map[string]struct{ script, step, state, phases, lapsed string }{
-		"answered":            {advised + "decide=agree ~display", "counsel", "done", "one:done two:done three:current", ""},
-		"cut by a correction": {toCounsel + "! counsel= " + both + "decide=agree ~display", "counsel", "unneeded", "one:done two:done three:current", ""},
-		"silent":              {toCounsel + "counsel=silent " + both + "decide=agree ~display", "counsel", "stopped", "one:done two:unfinished three:current", ""},
-		"corrected later":     {advised + "!counsel decide= +decide", "counsel", "unneeded", "one:done two:current three:ahead", "counsel1"},
-		"skipped after a return": {advised + "decide=return +check check=agree " + both, "counsel", "unneeded",
-			"one:done two:current three:ahead", "check1 counsel1 left1 right1"},
-		"kept by a straight return": {advised + "decide=return^ +check check=agree +decide", "counsel", "done",
-			"one:done two:current three:ahead", "check1"},
-		"passed over after a return": {toDecision + "decide=return +check check=agree +decide", "left", "done",
-			"one:done two:current three:ahead", "check1"},
-		"withdrawn after a return": {advised + "decide=return +check .withdrawn", "decide", "stopped",
-			"one:stopped two:unfinished", "check1 counsel1 left1 right1"},
-		"cut in a later round": {toDecision + "decide=return +check check=agree +decide ! decide= ~display", "decide", "unneeded",
-			"one:done two:done three:current", "check1"},
-		"being mended":        {"+check check=supplement +mend", "check", "ahead", "one:current two:ahead three:ahead", ""},
-		"a display cut short": {toDecision + "decide=agree ~display ! ~ .completed", "wait:display", "unneeded", "one:done two:done three:unneeded", ""},
+		"answered":            {script: advised + "decide=agree ~display", step: "counsel", state: "done", phases: "one:done two:done three:current"},
+		"cut by a correction": {script: toCounsel + "! counsel= " + both + "decide=agree ~display", step: "counsel", state: "unneeded", phases: "one:done two:done three:current"},
+		"silent":              {script: toCounsel + "counsel=silent " + both + "decide=agree ~display", step: "counsel", state: "stopped", phases: "one:done two:unfinished three:current"},
+		"corrected later":     {script: advised + "!counsel decide= +decide", step: "counsel", state: "unneeded", phases: "one:done two:current three:ahead", lapsed: "counsel1"},
+		"skipped after a return": {script: advised + "decide=return +check check=agree " + both, step: "counsel", state: "unneeded",
+			phases: "one:done two:current three:ahead", lapsed: "check1 counsel1 left1 right1"},
+		"kept by a straight return": {script: advised + "decide=return^ +check check=agree +decide", step: "counsel", state: "done",
+			phases: "one:done two:current three:ahead", lapsed: "check1"},
+		"passed over after a return": {script: toDecision + "decide=return +check check=agree +decide", step: "left", state: "done",
+			phases: "one:done two:current three:ahead", lapsed: "check1"},
+		"withdrawn after a return": {script: advised + "decide=return +check .withdrawn", step: "decide", state: "stopped",
+			phases: "one:stopped two:unfinished", lapsed: "check1 counsel1 left1 right1"},
+		"cut in a later round": {script: toDecision + "decide=return +check check=agree +decide ! decide= ~display", step: "decide", state: "unneeded",
+			phases: "one:done two:done three:current", lapsed: "check1"},
+		"being mended":        {script: "+check check=supplement +mend", step: "check", state: "ahead", phases: "one:current two:ahead three:ahead"},
+		"a display cut short": {script: toDecision + "decide=agree ~display ! ~ .completed", step: "wait:display", state: "unneeded", phases: "one:done two:done three:unneeded"},
 	} {
 		path := follow(t, tc.script)
 		g := path.Marked(procedure.Procedure{}, procedure.Filing{})

@@ -215,7 +215,7 @@ func (w *writer) reseat(t record.Task, s procedure.Assignment) {
 // urge reminds the holder of the command's task, and those of its other tasks that are still open.
 func (w *writer) urge() {
 	for _, t := range w.confirmations() {
-		if !t.Unfinished() || t.ID != w.cmd.Task && !slices.Contains(w.cmd.Others, t.ID) {
+		if !t.Unfinished() || (t.ID != w.cmd.Task && !slices.Contains(w.cmd.Others, t.ID)) {
 			continue
 		}
 		nth := 1

@@ -44,7 +44,7 @@ func shown(t testing.TB, page string) string {
 			}
 		}
 		hidden := func(a *html.Node) bool {
-			return a.Data == "style" || a.Data == "title" || len(a.Attr) > 0 && a.Attr[0].Key == "aria-hidden"
+			return a.Data == "style" || a.Data == "title" || (len(a.Attr) > 0 && a.Attr[0].Key == "aria-hidden")
 		}
 		if n.Type == html.TextNode && !slices.ContainsFunc(slices.Collect(n.Ancestors()), hidden) {
 			text.WriteString(n.Data)

@@ -165,18 +165,18 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 		file       []byte
 		page, note string
 	}{
-		"a date":       {readSample(t, "automatic_date"), "落款：2026年11月22日", "“2024年3月5日”已换成 {{成文日期}}"},
-		"a year":       {body(field(`DATE \@ "yyyy"`, "2024")), "2024", "“2024”是自动更新的域（DATE），已变成固定的文字"},
-		"a reference":  {body(`<w:fldSimple w:instr="REF a">` + run("第三条") + `</w:fldSimple>`), "第三条", "“第三条”是自动更新的域（REF）"},
-		"nested":       {body("" + run("前") + nested), "前是", "“是”是自动更新的域（IF）"},
-		"no result":    {body(field("DDEAUTO a", "")), "", "（DDEAUTO）已去掉"},
-		"a constant":   {body(field(`= 1 \* GB3`, "①")), "①", ""},
-		"check boxes":  {readSample(t, "check_boxes"), "☒直接送达□邮寄送达", ""},
-		"symbols":      {readSample(t, "symbols"), "☑勾□空☒框叉☒框叉✗叉★星√根号勾①圈1☑字母勾", ""},
-		"WordArt":      {readSample(t, "word_art"), "潮声社区居民委员会", ""},
-		"unknown art":  {body(`<w:r><w:pict><v:shape><v:textpath string="{{小区}}"/></v:shape></w:pict></w:r>`), "{{小区}}", "艺术字里有不能填写的占位符"},
-		"fixed number": {readSample(t, "shapes_on_page"), "示办发", "“示办发〔2026〕1号”会印在每一份文书上"},
-		"cited number": {body(run("根据示办发〔2026〕1号文件办理。")), "示办发", ""},
+		"a date":       {file: readSample(t, "automatic_date"), page: "落款：2026年11月22日", note: "“2024年3月5日”已换成 {{成文日期}}"},
+		"a year":       {file: body(field(`DATE \@ "yyyy"`, "2024")), page: "2024", note: "“2024”是自动更新的域（DATE），已变成固定的文字"},
+		"a reference":  {file: body(`<w:fldSimple w:instr="REF a">` + run("第三条") + `</w:fldSimple>`), page: "第三条", note: "“第三条”是自动更新的域（REF）"},
+		"nested":       {file: body("" + run("前") + nested), page: "前是", note: "“是”是自动更新的域（IF）"},
+		"no result":    {file: body(field("DDEAUTO a", "")), page: "", note: "（DDEAUTO）已去掉"},
+		"a constant":   {file: body(field(`= 1 \* GB3`, "①")), page: "①", note: ""},
+		"check boxes":  {file: readSample(t, "check_boxes"), page: "☒直接送达□邮寄送达", note: ""},
+		"symbols":      {file: readSample(t, "symbols"), page: "☑勾□空☒框叉☒框叉✗叉★星√根号勾①圈1☑字母勾", note: ""},
+		"WordArt":      {file: readSample(t, "word_art"), page: "潮声社区居民委员会", note: ""},
+		"unknown art":  {file: body(`<w:r><w:pict><v:shape><v:textpath string="{{小区}}"/></v:shape></w:pict></w:r>`), page: "{{小区}}", note: "艺术字里有不能填写的占位符"},
+		"fixed number": {file: readSample(t, "shapes_on_page"), page: "示办发", note: "“示办发〔2026〕1号”会印在每一份文书上"},
+		"cited number": {file: body(run("根据示办发〔2026〕1号文件办理。")), page: "示办发", note: ""},
 	} {
 		u, file := accept(t, c.file)
 		require.Contains(t, shown(t, file.HTML()), c.page, name)

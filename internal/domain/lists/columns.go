@@ -85,7 +85,7 @@ var (
 func guessKind(head, title string) string {
 	duty, assist := dutyTitle.MatchString(title), strings.Contains(title, "协助")
 	switch {
-	case head != "" || strings.Contains(title, "负面") && (duty || assist):
+	case head != "" || (strings.Contains(title, "负面") && (duty || assist)):
 		return ""
 	case negativeTitle.MatchString(title):
 		return "负面"

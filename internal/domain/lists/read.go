@@ -60,7 +60,10 @@ var spec = func() table.Spec {
 		s.Columns = append(s.Columns, table.Column{Head: c.head, Also: c.otherHeads, Kind: table.Prose, Required: c.required, Max: c.limit, Words: c.choices})
 	}
 	kind := &s.Columns[kindColumn]
-	kind.Kind, kind.Means, kind.PerSheet, kind.Sparse = table.Word, kindWords, true, true
+	kind.Kind = table.Word
+	kind.Means = kindWords
+	kind.PerSheet = true
+	kind.Sparse = true
 	kind.Labels = map[string]string{"职责": "职责：社区依法要做的", "协助": "协助：社区协助政府做的", "负面": "负面：不得要求社区做的"}
 	kind.Guess = guessKind
 	kind.Titled = kindOfTitle
@@ -154,7 +157,8 @@ func (r *reader) readRow(row *table.Row) {
 	if row.Rejected() {
 		return
 	}
-	if at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return c.No == item.No && isRowOf(c, row) }); at >= 0 {
+	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return c.No == item.No && isRowOf(c, row) })
+	if at >= 0 {
 		item = r.current[at]
 	}
 	key := item.Kind + "\n" + item.Title
@@ -253,7 +257,9 @@ func (r *reader) askAboutOtherKinds() {
 // whyNumbersUnusable says why the file's numbers cannot be those of the list, or returns "". They cannot if one is repeated (three lists
 // often each begin with 1), or if they only count the file's rows: then they name other items than the list in force does.
 func (r *reader) whyNumbersUnusable() string {
-	used, same, different := map[string]bool{}, 0, 0
+	used := map[string]bool{}
+	same := 0
+	different := 0
 	for _, item := range r.report.Items {
 		hasNumber := func(c procedure.ListItem) bool { return c.No == item.No }
 		switch at := slices.IndexFunc(r.current, hasNumber); {

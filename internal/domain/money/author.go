@@ -32,7 +32,7 @@ func (a Author) IsRecusedFrom(p procedure.Procedure, s procedure.Stage) bool {
 
 // decidesAt reports whether the author has written the value as the holder of a stage that is there to set it.
 func (a Author) decidesAt(s procedure.Stage) bool {
-	isHolder := a.Stage == s.Name || a.HasCorrected && a.By.Role == s.Seat.Role
+	isHolder := a.Stage == s.Name || (a.HasCorrected && a.By.Role == s.Seat.Role)
 	return isHolder && slices.Contains(slices.Concat(s.Asks, s.Writes), a.Field)
 }
 

@@ -68,7 +68,7 @@ func (t *Trail) selectPaid(parts []instalment) []instalment {
 func (t *Trail) wasPaid(field string) bool {
 	word := t.titleOf(field).Instalment()
 	return slices.ContainsFunc(t.instalments, func(i instalment) bool {
-		return i.field == field || word != "" && word == t.titleOf(i.field).Instalment()
+		return i.field == field || (word != "" && word == t.titleOf(i.field).Instalment())
 	})
 }
 
@@ -93,8 +93,8 @@ func (t *Trail) limitOf(field string, approved map[string]int64) (limit string) 
 	word := t.titleOf(field).Instalment()
 	for _, earlier := range t.proc.Amounts[:slices.Index(t.proc.Amounts, field)+1] {
 		other := t.titleOf(earlier).Instalment()
-		isSame := earlier == field || word != "" && other == word
-		isAnother := !isSame && (t.wasPaid(earlier) || word != "" && other != "")
+		isSame := earlier == field || (word != "" && other == word)
+		isAnother := !isSame && (t.wasPaid(earlier) || (word != "" && other != ""))
 		if approved[earlier] > 0 && (limit == "" || !isAnother) {
 			limit = earlier
 		}

@@ -61,7 +61,7 @@ func (p payee) account() (longest string) {
 func (p payee) hasName(name string) bool {
 	return slices.ContainsFunc(p.names(), func(word string) bool {
 		before, after, contains := strings.Cut(word, name)
-		return word == name || contains && p.title.NamesAccount() && bankName.MatchString(before+after)
+		return word == name || (contains && p.title.NamesAccount() && bankName.MatchString(before+after))
 	})
 }
 

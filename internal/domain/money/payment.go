@@ -143,7 +143,7 @@ func (p Payment) hasSkipped(tier procedure.Tier, paid string) bool {
 		if slices.Contains(tier.Stages, a.Stage) && max(read, a.Amounts[paid]) >= tier.Least {
 			return false
 		}
-		wasBelow = wasBelow || len(tier.Stages) > 0 && read > 0 && read < tier.Least
+		wasBelow = wasBelow || (len(tier.Stages) > 0 && read > 0 && read < tier.Least)
 	}
 	return wasBelow
 }

@@ -235,7 +235,7 @@ func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.
 		case !approves && isAsked && t.form.has(field), isRaised, isRedirected:
 			t.addAuthor(author)
 		}
-		if isReplaced && len(t.Approvals) > 0 || isRedirected {
+		if (isReplaced && len(t.Approvals) > 0) || isRedirected {
 			t.replaced[field] = &payeeChange{by: e.Actor}
 		}
 	}
@@ -254,7 +254,7 @@ func (t *Trail) compareAmounts(field string, before values) (rises, falls bool) 
 
 // isSetAt reports whether a stage is there to set a field: it asks for it, or it is the deciding meeting of a built-in procedure.
 func (t *Trail) isSetAt(stage procedure.Stage, field string) bool {
-	return slices.Contains(stage.Asks, field) || stage.Decides && t.proc.Definition == ""
+	return slices.Contains(stage.Asks, field) || (stage.Decides && t.proc.Definition == "")
 }
 
 // isSinglePayee reports whether a field is a payee, and no table that gains a row for each unit or period.
@@ -268,14 +268,14 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	sets := func(field string) bool { return t.isWrittenSince(field, a.Seq) && !IsSamePerson(t.filer, a.Actor) }
 	covers := func(field string) bool {
 		isShown := t.shows == nil || slices.Contains(t.shows[stage.Name], field)
-		return (sets(field) || stage.IsReviewOf(field) && isShown) && !t.hasWritten(a.Actor, field, stage)
+		return (sets(field) || (stage.IsReviewOf(field) && isShown)) && !t.hasWritten(a.Actor, field, stage)
 	}
 	a.Amounts = t.currentAmounts()
 	maps.DeleteFunc(a.Amounts, func(field string, _ int64) bool { return !covers(field) })
 	a.signed = maps.Clone(a.Amounts)
 	a.payees = slicex.Filter(t.proc.Payees, func(field string) bool { return t.form.has(field) && covers(field) && !sets(field) })
 	entered := slicex.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
-	a.coversMoney = slices.ContainsFunc(entered, covers) || len(entered) == 0 && !IsSamePerson(t.filer, a.Actor)
+	a.coversMoney = slices.ContainsFunc(entered, covers) || (len(entered) == 0 && !IsSamePerson(t.filer, a.Actor))
 	for field := range a.Amounts {
 		if sets(field) {
 			t.setters[field] = a

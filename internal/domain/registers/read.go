@@ -113,7 +113,7 @@ func (r *reader) readLine(row *table.Row) *line {
 		if row.Text(i) != "" && c.Type == procedure.FieldPhone {
 			row.SetText(i, r.pickPhone(row, i, f))
 		}
-		if row.Text(i) == "" || c.Private && row.Text(i) == withheldText {
+		if row.Text(i) == "" || (c.Private && row.Text(i) == withheldText) {
 			continue
 		}
 		value, shown, why := r.parseValue(f, row.Cell(i))

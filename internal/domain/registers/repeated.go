@@ -25,7 +25,7 @@ func (r *reader) changedHeadings(l *line, old record.RegisterRow) (heads []strin
 		same := func(cell record.RegisterCell) bool {
 			return cell.Title == c.Title && cell.Places == c.Places && comparisonKey(cell.Value) == comparisonKey(value)
 		}
-		if l.problems[i+1] != "" || filled && !slices.ContainsFunc(old.Cells, same) {
+		if l.problems[i+1] != "" || (filled && !slices.ContainsFunc(old.Cells, same)) {
 			heads = append(heads, c.Title)
 		}
 	}

@@ -65,7 +65,8 @@ func isImported(c procedure.Column) bool {
 
 // fields returns the columns of the register, and the key field if it is none of them.
 func (r Register) fields() []procedure.Column {
-	if f := r.Definition.Field(r.KeyField); f != nil && !slices.ContainsFunc(r.Columns, func(c procedure.Column) bool { return c.Field == f.Name }) {
+	f := r.Definition.Field(r.KeyField)
+	if f != nil && !slices.ContainsFunc(r.Columns, func(c procedure.Column) bool { return c.Field == f.Name }) {
 		return append(slices.Clone(r.Columns), procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: true})
 	}
 	return r.Columns
@@ -153,7 +154,7 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
 	titles := slicex.Map(f.Choices, func(choice flow.Choice) string { return choice.Title })
 	switch {
-	case r.isKeyField(of.Field) || of.Type == procedure.FieldID || of.Type == procedure.FieldText && documentTitle.MatchString(of.Title):
+	case r.isKeyField(of.Field) || of.Type == procedure.FieldID || (of.Type == procedure.FieldText && documentTitle.MatchString(of.Title)):
 		c.Kind, c.Also = table.Document, documentHeads
 		if of.Private {
 			c.Note = "只用来认出同一条，号码不存入台账"
@@ -169,7 +170,9 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	case of.Type == procedure.FieldMoney:
 		c.Kind, c.Note = table.Money, "单位元，最多两位小数"
 	case of.Type == procedure.FieldNumber:
-		c.Kind, c.Units, c.Note = table.Amount, []string{of.Unit}, strings.TrimSpace("数字 "+of.Unit)
+		c.Kind = table.Amount
+		c.Units = []string{of.Unit}
+		c.Note = strings.TrimSpace("数字 " + of.Unit)
 	case of.Type == procedure.FieldDate:
 		c.Kind, c.Example = table.Day, "2026-03-02"
 	case of.Type == procedure.FieldChoices:

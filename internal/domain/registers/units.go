@@ -12,7 +12,7 @@ import (
 
 // Covers reports whether a post in the unit own may import rows for other: other is own, or a community of the street own.
 func Covers(own, other record.Unit) bool {
-	return own.Code == other.Code || own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code
+	return own.Code == other.Code || (own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code)
 }
 
 // importableUnits returns the units for which the importer may bring rows, in the order of the tree.

@@ -69,7 +69,9 @@ func (n nameSet) has(name string) bool { return n[identity.FoldName(name)] }
 
 // checkElected adds a finding for each newly elected member, once approved, who was neither vetted nor written in, or was declared void.
 func (c *checker) checkElected() {
-	eligible, voided, ballot := nameSet{}, nameSet{}, 0
+	eligible := nameSet{}
+	voided := nameSet{}
+	ballot := 0
 	var last ballotResult
 	for _, e := range c.entries {
 		switch {

@@ -44,7 +44,9 @@ func (c *checker) checkPurchase() {
 		case e.isAnswer("start", procedure.Publish):
 			round++
 		case e.Type == procedure.NoticePosted && strings.HasPrefix(e.What, "result-"):
-			award, awardRound, challengeEnds = &e, round, time.Time{}
+			award = &e
+			awardRound = round
+			challengeEnds = time.Time{}
 		case e.Type == procedure.NoticePosted && e.What == "void":
 			award = nil
 		case e.Type == procedure.WaitOpened && e.What == "challenge":
@@ -75,12 +77,13 @@ func (c *checker) checkAward(notice entry, round int) {
 	if least := minValid[f.Channel]; len(valid) < least.n {
 		c.addFinding("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）", len(valid), least.n, least.basis)
 	}
-	if c.SealedPrices == nil || f.Channel != "tender" && f.Channel != "below_limit" { // by other channels a last offer may differ
+	if c.SealedPrices == nil || (f.Channel != "tender" && f.Channel != "below_limit") { // by other channels a last offer may differ
 		return
 	}
 	sealed := c.SealedPrices(round)
 	for _, o := range valid {
-		if prices := sealed[cmp.Or(o.Code, o.Name)]; len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
+		prices := sealed[cmp.Or(o.Code, o.Name)]
+		if len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
 			c.addFinding("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
 		}
 	}

@@ -64,7 +64,7 @@ type checker struct {
 }
 
 func (c *checker) addFinding(code string, at entry, format string, args ...any) {
-	c.findings = append(c.findings, Finding{code, at.Seq, fmt.Sprintf(format, args...)})
+	c.findings = append(c.findings, Finding{Code: code, Seq: at.Seq, Text: fmt.Sprintf(format, args...)})
 }
 
 // decode unmarshals raw, a part of the event e, into the last argument. It skips an empty raw, and keeps the first error in c.err.

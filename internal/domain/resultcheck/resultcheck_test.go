@@ -42,7 +42,9 @@ func TestCheck(t *testing.T) {
 	revetted := func(name string) events {
 		return events{answer("renomination", "submit", `{"people":[{"name":"`+name+`"}]}`), answer("revetting", "agree", "")}
 	}
-	elected, bar, filed := counted(1, `{"elected":["甲"]}`), answer("bar", "submit", `{"barred":[" 甲"]}`), answer("review", "agree", "")
+	elected := counted(1, `{"elected":["甲"]}`)
+	bar := answer("bar", "submit", `{"barred":[" 甲"]}`)
+	filed := answer("review", "agree", "")
 	hadVotes := event(procedure.BallotCounted, procedure.Counted{Ballot: 1}, `{"sheet":{"offices":[{"votes":[{"name":"甲"}]}]}}`)
 	ruled := func(ruling procedure.Answer, votes string) events {
 		return events{answer("base", ruling, ""), answer("session", "submit", `{"due":46,"secretary":"甲","votes":[{"name":"甲","for":`+votes+`}]}`), answer("approval", "agree", "")}
@@ -64,41 +66,41 @@ func TestCheck(t *testing.T) {
 		events events
 		want   string
 	}{
-		"another decides":             {"admission", events{answer("decision", "agree", "")}, ""},
-		"the applicant corrects":      {"admission", events{by(procedure.Actor{User: "applicant"}, answer("correction", "submit", ""))}, ""},
-		"the applicant decides":       {"admission", events{by(procedure.Actor{User: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
-		"his deputy decides":          {"admission", events{by(procedure.Actor{User: "other", For: "applicant"}, answer("decision", "agree", ""))}, "self_approval"},
-		"all seats filled":            {"party", events{closed("应选 5 人，当选 5 人")}, ""},
-		"one too many":                {"party", events{closed("应选 5 人，当选 6 人")}, "election.seats"},
-		"one too many, in any words":  {"party", events{event(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{Mandates: &procedure.Mandates{Seats: 5, Filled: 6}}}, "")}, "election.seats"},
-		"vetted":                      {"election", append(vetted("甲"), elected, filed), ""},
-		"written in":                  {"election", append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), ""},
-		"nominated later":             {"election", slices.Concat(vetted("乙"), revetted("甲"), events{elected, filed}), ""},
-		"written in, then standing":   {"election", append(vetted("乙"), hadVotes, counted(2, `{"elected":["甲"]}`), filed), ""},
-		"listed without vetting":      {"election", append(vetted("乙"), answer("final", "submit", `{"people":[{"name":"甲"}]}`), hadVotes, elected, filed), "election.unvetted"},
-		"never vetted":                {"by-election", append(vetted("乙"), elected, filed), "election.unvetted"},
-		"voided":                      {"election", append(vetted("甲"), elected, bar, elected, filed), "election.voided"},
-		"voided, not yet filed":       {"election", append(vetted("甲"), elected, bar, elected), ""},
-		"voided and elected again":    {"election", append(vetted("甲"), elected, bar, counted(2, `{"elected":["甲"]}`), filed), ""},
-		"secretary with 24 of 46":     {"party", ruled("object", "24"), ""},
-		"secretary with 23 of 46":     {"party", ruled("object", "23"), "party.leader"},
-		"23 by the other reading":     {"party", ruled("agree", "23"), ""},
-		"a sound tender":              {"purchase", awarded("tender", first+others), ""},
-		"an invalid winner":           {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others), "purchase.invalid"},
-		"an invalid winner on record": {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others, reworded(first)), "purchase.invalid"},
-		"a valid winner on record":    {"purchase", awarded("talks", `{"name":"甲","price":100,"void":true}`+others, reworded(`{"name":"乙","price":200}`)), ""},
-		"an award that was voided":    {"purchase", awarded("talks", first, notice("void", "")), ""},
-		"talks with one":              {"purchase", awarded("talks", first), "purchase.too_few"},
-		"talks with two":              {"purchase", awarded("talks", first+`,{"name":"乙"}`), ""},
-		"a tender with two":           {"purchase", awarded("tender", first+`,{"name":"乙","void":true},{"name":"丙"}`), "purchase.too_few"},
-		"an overtyped price":          {"purchase", awarded("tender", `{"name":"甲","price":90}`+others), "purchase.price"},
-		"an overtyped price by code":  {"purchase", awarded("tender", `{"name":"甲","code":"A","price":90}`+others), "purchase.price"},
-		"a namesake's paper offer":    {"purchase", awarded("tender", `{"name":"甲","code":"B","price":90}`+others), ""},
-		"a corrected price":           {"purchase", awarded("tender", `{"name":"甲","price":90,"correction":"sum"}`+others), ""},
-		"a last offer in talks":       {"purchase", awarded("talks", `{"name":"甲","price":90}`+others), ""},
-		"a timely challenge":          {"purchase", awarded("talks", first+others, waits(9), signed), "purchase.challenge"},
-		"a late challenge":            {"purchase", awarded("talks", first+others, waits(8), signed), ""},
-		"a registered challenge":      {"purchase", awarded("talks", first+others, waits(9), event(procedure.ChildOpened, procedure.Child{Case: "ZY-1"}, ""), signed), ""},
+		"another decides":             {kind: "admission", events: events{answer("decision", "agree", "")}, want: ""},
+		"the applicant corrects":      {kind: "admission", events: events{by(procedure.Actor{User: "applicant"}, answer("correction", "submit", ""))}, want: ""},
+		"the applicant decides":       {kind: "admission", events: events{by(procedure.Actor{User: "applicant"}, answer("decision", "agree", ""))}, want: "self_approval"},
+		"his deputy decides":          {kind: "admission", events: events{by(procedure.Actor{User: "other", For: "applicant"}, answer("decision", "agree", ""))}, want: "self_approval"},
+		"all seats filled":            {kind: "party", events: events{closed("应选 5 人，当选 5 人")}, want: ""},
+		"one too many":                {kind: "party", events: events{closed("应选 5 人，当选 6 人")}, want: "election.seats"},
+		"one too many, in any words":  {kind: "party", events: events{event(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{Mandates: &procedure.Mandates{Seats: 5, Filled: 6}}}, "")}, want: "election.seats"},
+		"vetted":                      {kind: "election", events: append(vetted("甲"), elected, filed), want: ""},
+		"written in":                  {kind: "election", events: append(vetted("乙"), counted(1, `{"elected":["甲"],"write_ins":["甲"]}`), filed), want: ""},
+		"nominated later":             {kind: "election", events: slices.Concat(vetted("乙"), revetted("甲"), events{elected, filed}), want: ""},
+		"written in, then standing":   {kind: "election", events: append(vetted("乙"), hadVotes, counted(2, `{"elected":["甲"]}`), filed), want: ""},
+		"listed without vetting":      {kind: "election", events: append(vetted("乙"), answer("final", "submit", `{"people":[{"name":"甲"}]}`), hadVotes, elected, filed), want: "election.unvetted"},
+		"never vetted":                {kind: "by-election", events: append(vetted("乙"), elected, filed), want: "election.unvetted"},
+		"voided":                      {kind: "election", events: append(vetted("甲"), elected, bar, elected, filed), want: "election.voided"},
+		"voided, not yet filed":       {kind: "election", events: append(vetted("甲"), elected, bar, elected), want: ""},
+		"voided and elected again":    {kind: "election", events: append(vetted("甲"), elected, bar, counted(2, `{"elected":["甲"]}`), filed), want: ""},
+		"secretary with 24 of 46":     {kind: "party", events: ruled("object", "24"), want: ""},
+		"secretary with 23 of 46":     {kind: "party", events: ruled("object", "23"), want: "party.leader"},
+		"23 by the other reading":     {kind: "party", events: ruled("agree", "23"), want: ""},
+		"a sound tender":              {kind: "purchase", events: awarded("tender", first+others), want: ""},
+		"an invalid winner":           {kind: "purchase", events: awarded("talks", `{"name":"甲","price":100,"void":true}`+others), want: "purchase.invalid"},
+		"an invalid winner on record": {kind: "purchase", events: awarded("talks", `{"name":"甲","price":100,"void":true}`+others, reworded(first)), want: "purchase.invalid"},
+		"a valid winner on record":    {kind: "purchase", events: awarded("talks", `{"name":"甲","price":100,"void":true}`+others, reworded(`{"name":"乙","price":200}`)), want: ""},
+		"an award that was voided":    {kind: "purchase", events: awarded("talks", first, notice("void", "")), want: ""},
+		"talks with one":              {kind: "purchase", events: awarded("talks", first), want: "purchase.too_few"},
+		"talks with two":              {kind: "purchase", events: awarded("talks", first+`,{"name":"乙"}`), want: ""},
+		"a tender with two":           {kind: "purchase", events: awarded("tender", first+`,{"name":"乙","void":true},{"name":"丙"}`), want: "purchase.too_few"},
+		"an overtyped price":          {kind: "purchase", events: awarded("tender", `{"name":"甲","price":90}`+others), want: "purchase.price"},
+		"an overtyped price by code":  {kind: "purchase", events: awarded("tender", `{"name":"甲","code":"A","price":90}`+others), want: "purchase.price"},
+		"a namesake's paper offer":    {kind: "purchase", events: awarded("tender", `{"name":"甲","code":"B","price":90}`+others), want: ""},
+		"a corrected price":           {kind: "purchase", events: awarded("tender", `{"name":"甲","price":90,"correction":"sum"}`+others), want: ""},
+		"a last offer in talks":       {kind: "purchase", events: awarded("talks", `{"name":"甲","price":90}`+others), want: ""},
+		"a timely challenge":          {kind: "purchase", events: awarded("talks", first+others, waits(9), signed), want: "purchase.challenge"},
+		"a late challenge":            {kind: "purchase", events: awarded("talks", first+others, waits(8), signed), want: ""},
+		"a registered challenge":      {kind: "purchase", events: awarded("talks", first+others, waits(9), event(procedure.ChildOpened, procedure.Child{Case: "ZY-1"}, ""), signed), want: ""},
 	} {
 		started := by(procedure.Actor{User: "applicant"}, event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Kind: c.kind}}, ""))
 		all := slices.Concat(events{started}, c.events)

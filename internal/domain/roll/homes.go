@@ -94,7 +94,8 @@ func (h Homes) NameBuildings() {
 		}
 		key := identity.Place{Building: d.Building}.Key()
 		keys[d.Building] = key
-		if b := best[key]; b == nil || !b.Row.IsStored() && (len(d.Building) < len(b.Building) || len(d.Building) == len(b.Building) && d.Building < b.Building) {
+		b := best[key]
+		if b == nil || (!b.Row.IsStored() && (len(d.Building) < len(b.Building) || (len(d.Building) == len(b.Building) && d.Building < b.Building))) {
 			best[key] = d
 		}
 	}
@@ -117,7 +118,7 @@ func (h Homes) rejectJoinedDuplicates() {
 		for _, p := range d.Rooms() {
 			at := homeKey{p.Key(), d.Parking}
 			if other, there := joined[at]; !there {
-				joined[at] = part{d, i, p.Room}
+				joined[at] = part{Home: d, index: i, room: p.Room}
 			} else if mayBeSameHome(d, other.Home) {
 				d.Row.Reject(h.Room, "其中的“%s”，%s的“%s”里已经有了", table.Shorten(p.Room), other.Row.At(), table.Shorten(other.Room))
 			}
@@ -155,7 +156,9 @@ func (h Homes) compareStairs() {
 		}
 	}
 	for _, d := range lacking {
-		choices, about, others := []table.Choice{{Value: no, Label: "另有一处"}}, "stair\n"+d.Code, map[string]*Home{}
+		choices := []table.Choice{{Value: no, Label: "另有一处"}}
+		about := "stair\n" + d.Code
+		others := map[string]*Home{}
 		for _, other := range stairs[without(d)] {
 			if mayBeSameHome(d, other) && other.Code != no {
 				choices = append(choices, table.Choice{Value: other.Code, Label: fmt.Sprintf("就是%s的 %s", other.Row.At(), table.Shorten(other.Code))})

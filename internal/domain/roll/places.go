@@ -111,7 +111,7 @@ func (p Places) prefixEstates(t *table.Table) {
 	for _, row := range t.Rows {
 		estate := row.Text(p.Estate)
 		first = cmp.Or(first, estate)
-		several = several || estate != "" && estate != first
+		several = several || (estate != "" && estate != first)
 	}
 	for _, row := range t.Rows {
 		estate, building := row.Text(p.Estate), row.Cell(p.Building)

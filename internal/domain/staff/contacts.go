@@ -46,7 +46,8 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	if mail := r.checkConsistent(row, u, personMail, r.readMail(row)); mail != old.Mail {
 		change.Mail = cmp.Or(change.Mail, mail)
 	}
-	if account := r.checkConsistent(row, u, personWorkplace, r.readWorkplace(row, u)); !strings.EqualFold(account, old.Workplace) {
+	account := r.checkConsistent(row, u, personWorkplace, r.readWorkplace(row, u))
+	if !strings.EqualFold(account, old.Workplace) {
 		change.Workplace = cmp.Or(change.Workplace, account)
 	}
 	if change == (record.Contact{}) {

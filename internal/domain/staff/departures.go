@@ -126,7 +126,7 @@ func (r *reader) isResidentsOffice(posts []record.Post) bool {
 	duties := slices.DeleteFunc(slices.Clone(posts), func(p record.Post) bool { return p.Role == procedure.Member || p.Role.Own() })
 	isOfStaff := func(p record.Post) bool { return p.Role != procedure.OwnersCommittee && p.Role != procedure.Witness }
 	hasTitle := r.known.Units[posts[0].Unit].Level == procedure.Community && residentsTitle.MatchString(posts[0].Title())
-	return hasTitle || len(duties) > 0 && !slices.ContainsFunc(duties, isOfStaff)
+	return hasTitle || (len(duties) > 0 && !slices.ContainsFunc(duties, isOfStaff))
 }
 
 // isBeyondTable reports whether the table says nothing about an appointment, because it is a resident's office. The table speaks of
@@ -151,7 +151,8 @@ func (r *reader) listDepartures() {
 	var order []appointment
 	stored := map[appointment][]record.Post{}
 	for _, p := range r.before.Ranks() {
-		if a := appointmentOf(p); r.compared[p.Unit] && r.known.Own[p.User] && !r.listed[a] && !isOfficer(p) && p.From <= r.known.Today {
+		a := appointmentOf(p)
+		if r.compared[p.Unit] && r.known.Own[p.User] && !r.listed[a] && !isOfficer(p) && p.From <= r.known.Today {
 			if stored[a] == nil {
 				order = append(order, a)
 			}
@@ -163,8 +164,8 @@ func (r *reader) listDepartures() {
 		now, isListed := r.firstRow[p.User]
 		d := Departure{ID: p.ID, User: p.User, Name: r.known.Users[p.User].Name, Unit: p.Unit, UnitName: r.known.Units[p.Unit].Name, Post: p.Title(), Posts: stored[a]}
 		d.Successor, d.Twice = r.findSuccessor(d.Posts, isNew)
-		isKept := r.untitled[p.User] || p.Custom == "" && isSideDuty(p.Role, isListed) || r.rowUnits[here] && !promoted[here]
-		if p.Waits || r.isBeyondTable(d.Posts) || isKept && !d.Twice {
+		isKept := r.untitled[p.User] || (p.Custom == "" && isSideDuty(p.Role, isListed)) || (r.rowUnits[here] && !promoted[here])
+		if p.Waits || r.isBeyondTable(d.Posts) || (isKept && !d.Twice) {
 			continue
 		}
 		d.SuccessorName, d.Now = r.known.Users[d.Successor].Name, now

@@ -99,9 +99,9 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 	var rest []*entry
 	for _, e := range people {
 		if e.whyLeftOut != "" {
-			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{e.Name, e.Account, e.whyLeftOut})
+			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{Name: e.Name, Account: e.Account, Why: e.whyLeftOut})
 		} else if e.assumption != "" {
-			out.Check = append(out.Check, DirectoryNote{e.Name, e.Account, e.assumption})
+			out.Check = append(out.Check, DirectoryNote{Name: e.Name, Account: e.Account, Why: e.assumption})
 		}
 	}
 	out.Rows = len(rows)
@@ -164,7 +164,7 @@ func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 			if isClosed {
 				why = "通讯录里已停用或者已退出"
 			}
-			notes = append(notes, DirectoryNote{u.Name, d.known.Contacts[u.ID].Workplace, why + "，本系统的账号 " + u.ID + " 还在用"})
+			notes = append(notes, DirectoryNote{Name: u.Name, Account: d.known.Contacts[u.ID].Workplace, Why: why + "，本系统的账号 " + u.ID + " 还在用"})
 		}
 	}
 	return notes
@@ -178,7 +178,8 @@ func (d *directory) unitOf(path []string) (record.Unit, bool) {
 		// The nearest department above that is a street must be the unit's street.
 		for _, above := range slices.Backward(path[:i]) {
 			key := d.districts.unitKey(above)
-			if streets := d.units[key]; len(streets) == 1 && streets[0].Level == procedure.Street || endsWith(key, "街道", "镇", "乡") {
+			streets := d.units[key]
+			if (len(streets) == 1 && streets[0].Level == procedure.Street) || endsWith(key, "街道", "镇", "乡") {
 				found = slices.DeleteFunc(slices.Clone(found), func(u record.Unit) bool {
 					return !slices.ContainsFunc(streets, func(s record.Unit) bool { return s.Code == u.Parent })
 				})
@@ -187,7 +188,7 @@ func (d *directory) unitOf(path []string) (record.Unit, bool) {
 		}
 		switch {
 		case len(found) == 1: // below a district or a city lie units of their own, not offices
-			return found[0], i == len(path)-1 || found[0].Level != procedure.District && found[0].Level != procedure.City
+			return found[0], i == len(path)-1 || (found[0].Level != procedure.District && found[0].Level != procedure.City)
 		case len(found) > 1 || endsWith(name, "社区", "村", "居委会", "村委会", "委员会", "街道", "办事处", "镇", "乡"):
 			return record.Unit{}, false
 		}
@@ -203,7 +204,8 @@ func endsWith(name string, endings ...string) bool {
 // by name together with phone number or unit. A name alone is no match, because the workplace account can then sign in as that user.
 func (d *directory) matchAccount(e *entry) {
 	for _, path := range e.departments {
-		if u, found := d.unitOf(path); found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
+		u, found := d.unitOf(path)
+		if found && !slices.ContainsFunc(e.units, func(known record.Unit) bool { return known.Code == u.Code }) {
 			e.units = append(e.units, u)
 		}
 	}
@@ -260,7 +262,8 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 	}
 	e.login, e.Name = u.ID, u.Name
 	for _, p := range u.Posts {
-		if unit := d.known.Units[p.Unit]; strings.HasPrefix(unit.Path, d.known.Area) && !unit.Disabled && unit.MergedInto == "" {
+		unit := d.known.Units[p.Unit]
+		if strings.HasPrefix(unit.Path, d.known.Area) && !unit.Disabled && unit.MergedInto == "" {
 			e.unit = unit
 			break
 		}
@@ -273,7 +276,8 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 // planNewAccount marks e as new and reserves an unused login for it. It sets e.whyLeftOut if e has no unit or no job title.
 func (d *directory) planNewAccount(e *entry) {
 	e.isNew, e.login = true, strings.ToLower(e.Account)
-	if _, taken := d.known.Users[e.login]; taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {
+	_, taken := d.known.Users[e.login]
+	if taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {
 		sum := sha256.Sum256([]byte(e.login))
 		e.login = "u" + hex.EncodeToString(sum[:4])
 	}

@@ -23,24 +23,24 @@ func whole(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + p
 const headOfOffice = `(办|办公室|科|股)(主任|科长|股长|长|负责人)?`
 
 var synonyms = []synonym{
-	{procedure.Community, procedure.CommunityDirector, whole(`(社区|村)?(居委会?|居民委员会|村?委会|村委|村?民委员会)?主任|村长`)},
-	{procedure.Community, procedure.PartySecretary, whole(`(社区|村)?((党委|党?总支部?|党?支部|党组织)?书记|支书)`)},
-	{procedure.Community, procedure.Witness, whole(`(社区|村)?([居村][务民]?)?(监委会?|监会|监督委员会|监督委|监委员会)主任|监票人`)},
-	{procedure.Community, procedure.OwnersCommittee, whole(`[^原前副]*(业委会|业主委员会)主任`)},
-	{procedure.Community, procedure.ElectionCommittee, whole(`(社区|村)?([居村]民)?(选委会|选举委员会)主任`)},
-	{procedure.Community, procedure.GridWorker, whole(`(社区)?(第?[0-9一二三四五六七八九十]+网格)?(专职|兼职|专属)?网格(员|管理员|长)|第?[0-9一二三四五六七八九十]+网格[员长]`)},
+	{level: procedure.Community, role: procedure.CommunityDirector, pattern: whole(`(社区|村)?(居委会?|居民委员会|村?委会|村委|村?民委员会)?主任|村长`)},
+	{level: procedure.Community, role: procedure.PartySecretary, pattern: whole(`(社区|村)?((党委|党?总支部?|党?支部|党组织)?书记|支书)`)},
+	{level: procedure.Community, role: procedure.Witness, pattern: whole(`(社区|村)?([居村][务民]?)?(监委会?|监会|监督委员会|监督委|监委员会)主任|监票人`)},
+	{level: procedure.Community, role: procedure.OwnersCommittee, pattern: whole(`[^原前副]*(业委会|业主委员会)主任`)},
+	{level: procedure.Community, role: procedure.ElectionCommittee, pattern: whole(`(社区|村)?([居村]民)?(选委会|选举委员会)主任`)},
+	{level: procedure.Community, role: procedure.GridWorker, pattern: whole(`(社区)?(第?[0-9一二三四五六七八九十]+网格)?(专职|兼职|专属)?网格(员|管理员|长)|第?[0-9一二三四五六七八九十]+网格[员长]`)},
 
-	{procedure.Street, procedure.StreetHead, whole(`(街道|镇|乡)?(办事处|办|(人民)?政府)?(主任|负责人|主要负责人|镇长|乡长)`)},
-	{procedure.Street, procedure.StreetOffice, whole(`(街道)?(社区(建设|工作|治理|管理|事务|发展|发展治理)?|社建|社治)` + headOfOffice)},
-	{procedure.Street, procedure.StreetParty, whole(`(街道)?(党建|党群|基层党建|组织)(工作)?` + headOfOffice)},
-	{procedure.Street, procedure.StreetCounsel, whole(`(街道|常年)法律顾问|顾问律师`)},
-	{procedure.Street, procedure.PurchaseReview, whole(`采购审查小组(组长|成员)`)},
+	{level: procedure.Street, role: procedure.StreetHead, pattern: whole(`(街道|镇|乡)?(办事处|办|(人民)?政府)?(主任|负责人|主要负责人|镇长|乡长)`)},
+	{level: procedure.Street, role: procedure.StreetOffice, pattern: whole(`(街道)?(社区(建设|工作|治理|管理|事务|发展|发展治理)?|社建|社治)` + headOfOffice)},
+	{level: procedure.Street, role: procedure.StreetParty, pattern: whole(`(街道)?(党建|党群|基层党建|组织)(工作)?` + headOfOffice)},
+	{level: procedure.Street, role: procedure.StreetCounsel, pattern: whole(`(街道|常年)法律顾问|顾问律师`)},
+	{level: procedure.Street, role: procedure.PurchaseReview, pattern: whole(`采购审查小组(组长|成员)`)},
 
-	{procedure.Department, procedure.DepartmentHead, whole(`局长|部长|主任|主席|理事长|(单位|主要)?负责人`)},
-	{procedure.Department, procedure.DepartmentClerk, whole(`(业务|准入)?(经办|经办人|经办人员|联络员|联络人)`)},
-	{procedure.Department, procedure.AdmissionOffice, whole(`准入(工作)?` + headOfOffice + `|准入办(经办人|工作人员)`)},
-	{procedure.Department, procedure.AdmissionMember, whole(`联审(人|人员|小组成员)`)},
-	{procedure.Department, procedure.JointMeeting, whole(`联席会议召集人`)},
+	{level: procedure.Department, role: procedure.DepartmentHead, pattern: whole(`局长|部长|主任|主席|理事长|(单位|主要)?负责人`)},
+	{level: procedure.Department, role: procedure.DepartmentClerk, pattern: whole(`(业务|准入)?(经办|经办人|经办人员|联络员|联络人)`)},
+	{level: procedure.Department, role: procedure.AdmissionOffice, pattern: whole(`准入(工作)?` + headOfOffice + `|准入办(经办人|工作人员)`)},
+	{level: procedure.Department, role: procedure.AdmissionMember, pattern: whole(`联审(人|人员|小组成员)`)},
+	{level: procedure.Department, role: procedure.JointMeeting, pattern: whole(`联席会议召集人`)},
 }
 
 // findSynonym returns the built-in post that a folded title usually means at a level. A title that is not held now means none.
@@ -87,7 +87,7 @@ func isJobTitle(heading string) bool {
 	title := identity.FoldName(heading)
 	_, isBuiltIn := findBuiltInRole(title)
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(title) })
-	return isBuiltIn || isSynonym || !strings.HasSuffix(title, "领导") && (unitLeader.MatchString(title) || clerk.MatchString(title))
+	return isBuiltIn || isSynonym || (!strings.HasSuffix(title, "领导") && (unitLeader.MatchString(title) || clerk.MatchString(title)))
 }
 
 var (
@@ -129,6 +129,6 @@ func hasStreetTitle(row *table.Row) bool {
 	return slices.ContainsFunc(identity.Parts(row.Text(postRoles)), func(title string) bool {
 		role, _ := findBuiltInRole(title)
 		_, inStreet := findSynonym(title, procedure.Street)
-		return role.Level() == procedure.Street || streetBody.MatchString(title) || inStreet && title != "主任" && title != "负责人"
+		return role.Level() == procedure.Street || streetBody.MatchString(title) || (inStreet && title != "主任" && title != "负责人")
 	})
 }

@@ -31,7 +31,7 @@ func (r *reader) readOffice(t *title, row *placedRow) (office string, heads bool
 		return row.office, headOfItsOffice.MatchString(rest)
 	}
 	m := officeInTitle.FindStringSubmatch(text)
-	if m == nil || m[1] == "科室" || groupName.MatchString(m[1]) || m[1] == "办公室" && row.office != "" {
+	if m == nil || m[1] == "科室" || groupName.MatchString(m[1]) || (m[1] == "办公室" && row.office != "") {
 		return "", headOfItsOffice.MatchString(text)
 	}
 	return m[1], headOfItsOffice.MatchString(text[len(m[1]):])

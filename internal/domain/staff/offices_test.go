@@ -160,12 +160,12 @@ func TestOrdinaryTablesOfAStreet(t *testing.T) {
 		count          int
 		posts          []string
 	}{
-		"workers.xlsx": {nil, []string{"就是已有的"}, 18, []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任", "zhouchao" + here + "代拟"}},
-		"directory.xlsx": {nil, nil, 9, []string{"huchao 望潮街道 本单位查阅", "liuxia 望潮街道 街道社区办", "wuchao 望潮街道 本单位查阅",
+		"workers.xlsx": {inNew: nil, inKnown: []string{"就是已有的"}, count: 18, posts: []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任", "zhouchao" + here + "代拟"}},
+		"directory.xlsx": {inNew: nil, inKnown: nil, count: 9, posts: []string{"huchao 望潮街道 本单位查阅", "liuxia 望潮街道 街道社区办", "wuchao 望潮街道 本单位查阅",
 			"yanggang 望潮街道 代拟", "wangchao 望潮街道 本单位查阅"}},
-		"committees.xlsx":    {[]string{"一个新街道"}, nil, 14, []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任"}},
-		"with-accounts.xlsx": {[]string{"一个新街道"}, nil, 8, []string{"user0" + here + "社区主任"}},
-		"wecom-export.xlsx":  {nil, nil, 8, []string{"shili0" + here + "网格员", "shili4 望潮街道/灯塔社区 社区主任"}},
+		"committees.xlsx":    {inNew: []string{"一个新街道"}, inKnown: nil, count: 14, posts: []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任"}},
+		"with-accounts.xlsx": {inNew: []string{"一个新街道"}, inKnown: nil, count: 8, posts: []string{"user0" + here + "社区主任"}},
+		"wecom-export.xlsx":  {inNew: nil, inKnown: nil, count: 8, posts: []string{"shili0" + here + "网格员", "shili4 望潮街道/灯塔社区 社区主任"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -114,7 +114,7 @@ func (r *reader) findAccount(row *placedRow) string {
 func (r *reader) askAboutNamesake(row *placedRow) string {
 	name := row.Text(personName)
 	namesakes := r.loginsByName[identity.FoldName(name)]
-	if len(namesakes) == 0 || firstMobile(row.Row) != "" && r.phoneOf(namesakes[0]) != "" {
+	if len(namesakes) == 0 || (firstMobile(row.Row) != "" && r.phoneOf(namesakes[0]) != "") {
 		return ""
 	}
 	const same, other = "same", "other"
@@ -144,7 +144,7 @@ func (r *reader) isOnePerson(row *placedRow) bool {
 		if !identity.SameName(o.Text(personName), row.Text(personName)) {
 			return false
 		}
-		return firstMobile(o) != phone || phone == "" && !nameSameUnit(o, row.Row)
+		return firstMobile(o) != phone || (phone == "" && !nameSameUnit(o, row.Row))
 	})
 }
 

@@ -47,7 +47,7 @@ func (r *reader) readPlace(row *table.Row, titled place) place {
 				level = procedure.Community
 			}
 			// Beside a department or a street's own officer, a community is the one that the person looks after.
-			isSettled := p.column == unitName && (p.level == procedure.Department || p.level == procedure.Street && hasStreetTitle(row))
+			isSettled := p.column == unitName && (p.level == procedure.Department || (p.level == procedure.Street && hasStreetTitle(row)))
 			if isSettled && column != unitName && i == 0 {
 				level = ""
 			}
@@ -72,7 +72,10 @@ func (p *place) descend(name string, level procedure.Level, column int) {
 			p.street = p.name
 		}
 	}
-	p.name, p.level, p.office, p.column = name, level, "", column
+	p.name = name
+	p.level = level
+	p.office = ""
+	p.column = column
 }
 
 var (
@@ -114,8 +117,10 @@ func (r *reader) splitJoinedNames(name string) []string {
 	}
 	name = strings.Join(strings.Fields(name), "")
 	for _, district := range r.districts {
-		if _, rest, found := strings.Cut(name, district); found && rest != "" && levelByName(name, true) != procedure.District {
-			if level := levelByName(rest, true); level != procedure.Street && level != procedure.Community && !streetAndRest.MatchString(rest) {
+		_, rest, found := strings.Cut(name, district)
+		if found && rest != "" && levelByName(name, true) != procedure.District {
+			level := levelByName(rest, true)
+			if level != procedure.Street && level != procedure.Community && !streetAndRest.MatchString(rest) {
 				return []string{district, district[len(district)-len("区"):] + strings.TrimPrefix(rest, "区")}
 			}
 			return append([]string{district}, r.splitJoinedNames(rest)...)
@@ -167,7 +172,8 @@ func (r *reader) readTitledPlace(titles []string) (p place) {
 		if i := slices.IndexFunc(r.districts, func(name string) bool { return strings.Contains(title, name) }); i >= 0 {
 			p.district = cmp.Or(p.district, r.districts[i])
 		}
-		street, community := r.findNameIn(title, procedure.Street, titledStreet), r.findNameIn(title, procedure.Community, titledCommunity)
+		street := r.findNameIn(title, procedure.Street, titledStreet)
+		community := r.findNameIn(title, procedure.Community, titledCommunity)
 		department := r.findNameIn(title, procedure.Department, titledDepartment)
 		p.street = cmp.Or(p.street, street)
 		switch {
@@ -243,14 +249,18 @@ func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 	streetAbove := ""
 	for i, row := range rows {
 		if i == 0 || !slices.Equal(row.Titles, rows[i-1].Titles) {
-			titled, above, streetAbove = r.readTitledPlace(row.Titles), place{}, ""
+			titled = r.readTitledPlace(row.Titles)
+			above = place{}
+			streetAbove = ""
 		}
 		p := r.readPlace(row, titled)
 		p.district = cmp.Or(p.district, titled.district)
 		switch {
 		case p.name != "":
 		case titled.name != "" && (row.Text(unitName) != "" || !r.table.Has[unitName]):
-			p.street, p.name, p.level = titled.street, titled.name, titled.level
+			p.street = titled.street
+			p.name = titled.name
+			p.level = titled.level
 		case p.office != "" && above.level == procedure.Street:
 			p.name, p.level = above.name, above.level
 		}
@@ -273,7 +283,7 @@ func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 
 // mayLieIn reports whether a community may be taken to lie in the street above it: it is new, or only that street tells it from a namesake.
 func (r *reader) mayLieIn(community, street string) bool {
-	return len(r.unitsAlike(community)) == 0 || !r.table.Has[unitCode] && len(r.findUnits(place{name: community, street: street}, "")) == 1
+	return len(r.unitsAlike(community)) == 0 || (!r.table.Has[unitCode] && len(r.findUnits(place{name: community, street: street}, "")) == 1)
 }
 
 // fillBlankPlaces copies a street, a community or a department into the blank cells below it, if its column has each value only in the
@@ -284,7 +294,7 @@ func fillBlankPlaces(rows []*table.Row) {
 		repeats := false
 		for i := 1; i < len(rows); i++ {
 			text := rows[i].Text(column)
-			repeats = repeats || text != "" && text == rows[i-1].Text(column) && !groupName.MatchString(text)
+			repeats = repeats || (text != "" && text == rows[i-1].Text(column) && !groupName.MatchString(text))
 		}
 		for i := 1; i < len(rows); i++ {
 			row, above := rows[i], rows[i-1]

@@ -88,7 +88,8 @@ func (r *reader) findNamedIn(text string) (logins []string) {
 	runes := []rune(text)
 	for from := range runes {
 		for to := len(runes); to >= from+2; to-- {
-			if logins = r.loginsByName[string(runes[from:to])]; len(logins) > 0 && afterName.MatchString(string(runes[to:])) {
+			logins = r.loginsByName[string(runes[from:to])]
+			if len(logins) > 0 && afterName.MatchString(string(runes[to:])) {
 				return logins
 			}
 		}

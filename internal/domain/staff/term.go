@@ -29,7 +29,7 @@ func splitTerm(row *table.Row) {
 // first day in the start column and its last day in the end column. An unreadable cell gives "", and rejects the row
 // unless it is a start in an earlier year.
 func (r *reader) readTermDay(row *table.Row, column int) string {
-	if text := row.Cell(column).Text; text == "" || column == postTo && (text == "长期" || text == "至今") {
+	if text := row.Cell(column).Text; text == "" || (column == postTo && (text == "长期" || text == "至今")) {
 		return ""
 	}
 	day, last, why := row.Cell(column).Span()

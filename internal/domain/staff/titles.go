@@ -171,7 +171,9 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 		t.meaning, t.name = r.askAbout(t.rows, q), levelName(t.level)+procedure.Member.Title()
 		return
 	}
-	q.Default, t.name, t.isGuess = suggested, t.text, isGuess && !answered
+	q.Default = suggested
+	t.name = t.text
+	t.isGuess = isGuess && !answered
 	grantsReading := suggested == asBuiltIn+string(procedure.GovernmentOffice) && !r.holdAlready(t.rows, procedure.GovernmentOffice)
 	mayLead := notHeld.MatchString(t.text) || districtLeader.MatchString(t.text) || unitLeader.MatchString(t.text) || strings.Contains(t.text, "负责")
 	switch {
@@ -187,7 +189,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	// A custom post is found by its name at every level, so a name that means something else at another level must say its own.
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
 	_, isTaken := r.findCustomPost(t.text, t.rows[0].unit)
-	if atSeveralLevels || isTaken || t.isGuess && isSynonym {
+	if atSeveralLevels || isTaken || (t.isGuess && isSynonym) {
 		t.name = levelName(t.level) + t.text
 	}
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: t.name}); invalid != nil {
@@ -220,7 +222,7 @@ func (r *reader) answerForAllLevels(written string) string {
 func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 	duties := slices.DeleteFunc(CustomDuties(), func(role procedure.Role) bool {
 		return len(t.rows) > 0 && slices.Contains(procedure.Roles(), role) && !slices.ContainsFunc(t.rows, func(row *placedRow) bool {
-			return row.unit.Level == role.Level() || role.Level() == procedure.Department && row.unit.IsDistrict()
+			return row.unit.Level == role.Level() || (role.Level() == procedure.Department && row.unit.IsDistrict())
 		})
 	})
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办本人发起的和点名交给他的事"}}

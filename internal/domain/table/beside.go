@@ -24,7 +24,7 @@ func (r *Row) RelationTo(who string) (relation string, found bool) {
 	selves := [...]string{who, "本人", Yes}
 	for _, at := range r.block.unused {
 		c := r.block.contentsOf(at)
-		isAboutWho := c.count["本人"] > 0 && strings.Contains(c.key, "关系") || c.count[Yes] > 0 && strings.HasSuffix(c.key, who)
+		isAboutWho := (c.count["本人"] > 0 && strings.Contains(c.key, "关系")) || (c.count[Yes] > 0 && strings.HasSuffix(c.key, who))
 		if c.count[who] == 0 && !isAboutWho {
 			continue
 		}

@@ -106,7 +106,8 @@ func (b *binaryWorkbook) readSheet(s xls.Sheet) ([]line, error) {
 		return nil, err
 	}
 	for _, m := range layout.Merged {
-		if err := g.merge(mergedRange{top: m.Top + 1, bottom: max(m.Top, m.Bottom) + 1, left: m.Left, right: m.Right}); err != nil {
+		err := g.merge(mergedRange{top: m.Top + 1, bottom: max(m.Top, m.Bottom) + 1, left: m.Left, right: m.Right})
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -135,7 +136,7 @@ func (b *binaryWorkbook) convertCell(stored xls.Cell, format style) (c Cell, res
 
 // formatNumber returns a number as Excel writes it in an .xlsx file: with an exponent if it is very large or very small.
 func formatNumber(number float64) string {
-	if size := math.Abs(number); size >= 1e15 || size != 0 && size < 1e-9 {
+	if size := math.Abs(number); size >= 1e15 || (size != 0 && size < 1e-9) {
 		return strconv.FormatFloat(number, 'E', -1, 64)
 	}
 	return strconv.FormatFloat(number, 'f', -1, 64)

@@ -120,7 +120,7 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 	if first := s.rows[:min(len(s.rows), maxAbove)]; best < 0 && len(first) > 0 {
 		widest := slices.MaxFunc(first, func(a, b line) int { return countFilled(a) - countFilled(b) })
 		headed := countFilled(widest) > 1 && !slices.ContainsFunc(widest.cells, func(c Cell) bool { return figures.MatchString(c.Text) })
-		if !widest.tooWide && f.spec.Custom && countFilled(widest) > 2 || unknown && headed {
+		if (!widest.tooWide && f.spec.Custom && countFilled(widest) > 2) || (unknown && headed) {
 			best = slices.IndexFunc(first, func(l line) bool { return l.number == widest.number })
 		} else if unknown { // a table of one column
 			best = slices.IndexFunc(first, func(l line) bool { return f.names.match(l.cells)[f.spec.Subject] != nil })
@@ -138,7 +138,9 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 			for end > 0 && best-end < 2 && countFilled(b.lines[end-1]) == 1 { // its title
 				end--
 			}
-			rows, b.lines, best = b.lines[end:], b.lines[:end], best-end
+			rows = b.lines[end:]
+			b.lines = b.lines[:end]
+			best = best - end
 		}
 		all = append(all, f.splitSideBySide(b)...)
 	}
@@ -158,13 +160,17 @@ func (f *finder) beginsTable(b *block, l line) bool {
 func (f *finder) splitSideBySide(b *block) []*block {
 	best, _ := f.names.find(b.heads)
 	subjects := best[f.spec.Subject]
-	repeated, shared, begin := 0, false, len(b.heads)
+	repeated := 0
+	shared := false
+	begin := len(b.heads)
 	for i, cells := range best {
 		if len(cells) == len(subjects) {
-			repeated, shared, begin = repeated+1, shared || f.spec.Columns[i].Shared, min(begin, cells[0])
+			repeated = repeated + 1
+			shared = shared || f.spec.Columns[i].Shared
+			begin = min(begin, cells[0])
 		}
 	}
-	if len(subjects) < 2 || repeated < 2 || f.spec.Columns[f.spec.Subject].Several && !shared {
+	if len(subjects) < 2 || repeated < 2 || (f.spec.Columns[f.spec.Subject].Several && !shared) {
 		return []*block{b}
 	}
 	for step := subjects[1] - subjects[0]; begin > 0 && b.head(begin-1) != nil && b.head(begin-1).key() == b.head(begin-1+step).key(); {

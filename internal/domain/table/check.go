@@ -74,7 +74,7 @@ func (t *Table) tidyCells() {
 				continue
 			}
 			cell.Text = c.tidyText(cell.Text)
-			if cell.Text == "" || IsPlaceholder(cell.Text) && c.Meaning(cell.Text) == "" {
+			if cell.Text == "" || (IsPlaceholder(cell.Text) && c.Meaning(cell.Text) == "") {
 				cell = Cell{}
 			}
 			row.SetCell(i, cell)
@@ -102,7 +102,7 @@ func (c Column) tidyText(text string) string {
 	switch {
 	case c.Kind == Prose || !strings.ContainsFunc(text, isLineEnd):
 		return text
-	case c.Several && c.Kind != Text || c.Kind == Name || c.Kind == Document:
+	case (c.Several && c.Kind != Text) || c.Kind == Name || c.Kind == Document:
 		return lineBreak.ReplaceAllStringFunc(text, func(end string) string { return string([]rune(strings.TrimSpace(end) + entrySeparator)[:1]) })
 	}
 	return wrappedLine.ReplaceAllString(text, "$1$2")
@@ -254,7 +254,7 @@ func (t *Table) checkCells() {
 		for _, i := range columns {
 			c := &t.spec.Columns[i]
 			cell := row.Cell(i)
-			if cell == (Cell{}) || c.Kind == Ignored || c.Kind == Word && slices.Contains(c.Words, cell.Text) {
+			if cell == (Cell{}) || c.Kind == Ignored || (c.Kind == Word && slices.Contains(c.Words, cell.Text)) {
 				continue
 			}
 			switch why := c.whyUnusable(cell); {

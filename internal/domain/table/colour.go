@@ -38,7 +38,9 @@ type tint struct{ fill, font colour }
 
 // colourOf names the colour 0xRRGGBB by its hue.
 func colourOf(rgb uint32) colour {
-	r, g, b := float64(rgb>>16&0xff), float64(rgb>>8&0xff), float64(rgb&0xff)
+	r := float64(rgb >> 16 & 0xff)
+	g := float64(rgb >> 8 & 0xff)
+	b := float64(rgb & 0xff)
 	high, low := max(r, g, b), min(r, g, b)
 	switch {
 	case high < 80 || low > 247:
@@ -101,7 +103,7 @@ func (b *workbook) elementColour(t xml.StartElement) colour {
 	case attribute(t, "theme") == "" || n < 0 || n >= len(b.theme):
 		return noColour
 	default:
-		if shade, _ := strconv.ParseFloat(attribute(t, "tint"), 64); n == 0 && shade < -0.03 || n == 1 && shade > 0.3 { // none is 0
+		if shade, _ := strconv.ParseFloat(attribute(t, "tint"), 64); (n == 0 && shade < -0.03) || (n == 1 && shade > 0.3) { // none is 0
 			return grey // darkened white, or lightened black
 		}
 		return b.theme[n]
@@ -133,7 +135,7 @@ func findLegend(sheets []sheet, all []*block) string {
 				if !isLegend(c.Text) {
 					continue
 				}
-				if b := findBlockOfData(all, n, l); b == nil || b.head(at) == nil && b.owns(at) {
+				if b := findBlockOfData(all, n, l); b == nil || (b.head(at) == nil && b.owns(at)) {
 					return c.Text
 				}
 			}
@@ -177,7 +179,7 @@ func (b *block) rowColours() map[int]string {
 				filled[at] = b.countValues(at)
 			}
 			switch {
-			case count[cell{at, t}] == len(b.records) || count[cell{at, t}] == filled[at] && 2*filled[at] > len(b.records):
+			case count[cell{at, t}] == len(b.records) || (count[cell{at, t}] == filled[at] && 2*filled[at] > len(b.records)):
 			case t.fill != noColour:
 				colours[r.number] = t.fill.String() + "底"
 			default:

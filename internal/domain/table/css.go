@@ -60,7 +60,7 @@ func parseAppearance(declarations string) (a appearance) {
 }
 
 func (a appearance) overriddenBy(later appearance) appearance {
-	return appearance{cmp.Or(later.decoration, a.decoration), cmp.Or(later.format, a.format), a.hidden || later.hidden, a.overflow || later.overflow}
+	return appearance{decoration: cmp.Or(later.decoration, a.decoration), format: cmp.Or(later.format, a.format), hidden: a.hidden || later.hidden, overflow: a.overflow || later.overflow}
 }
 
 // readClasses adds the class rules of a style sheet to classes.
@@ -72,7 +72,8 @@ func readClasses(classes map[string]appearance, css string) {
 		}
 		a := parseAppearance(rule[at+1:])
 		for selector := range strings.SplitSeq(rule[:at], ",") {
-			if m := classSelector.FindStringSubmatch(strings.TrimSpace(selector)); m != nil && len(classes) < maxStyles {
+			m := classSelector.FindStringSubmatch(strings.TrimSpace(selector))
+			if m != nil && len(classes) < maxStyles {
 				classes[m[1]] = classes[m[1]].overriddenBy(a)
 			}
 		}

@@ -77,7 +77,9 @@ func (c Cell) Span() (first, last calendar.Date, why string) {
 		first, why = c.Day()
 		return first, first, why
 	}
-	year, lastYear, month := m[1], m[1], m[2]+m[3]+m[5]
+	year := m[1]
+	lastYear := m[1]
+	month := m[2] + m[3] + m[5]
 	if m[4] != "" {
 		year, lastYear = "19"+m[4], "19"+m[4]
 		if m[4] < "40" {

@@ -34,7 +34,9 @@ func (f *finder) dropRecurringCodes(b *block, headings map[int][]int) {
 		if other < 0 || f.hasSubstitute(i, headings) || b.chosen[cells[0]] || b.columnKey(cells[0]) != f.spec.Columns[other].Ambiguous {
 			continue
 		}
-		runs, last, seen := 0, "", map[string]bool{}
+		runs := 0
+		last := ""
+		seen := map[string]bool{}
 		for _, l := range b.lines[:min(len(b.lines), gridRows)] {
 			if text := cellAt(l.cells, cells[0]).Text; text != "" && text != last {
 				runs, last, seen[text] = runs+1, text, true
@@ -56,7 +58,7 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 	for i, c := range f.spec.Columns {
 		wanted := false
 		for other, absent := range f.spec.Columns {
-			wanted = wanted || headings[other] == nil && slices.Contains(absent.Instead, c.Head) && !f.hasSubstitute(other, headings)
+			wanted = wanted || (headings[other] == nil && slices.Contains(absent.Instead, c.Head) && !f.hasSubstitute(other, headings))
 		}
 		if _, there := headings[i]; there || c.Detect == nil || !wanted {
 			continue

@@ -164,7 +164,7 @@ func (f *finder) applyMeanings(b *block, best, more map[int][]int) {
 			}
 		}
 		column := f.columnByHead(answer)
-		if !b.owns(at) || column < 0 && answer != NotImported {
+		if !b.owns(at) || (column < 0 && answer != NotImported) {
 			continue
 		}
 		b.chosen[at] = true
@@ -208,7 +208,8 @@ func withCurrentRowIDs(answers map[string]string, sheets []sheet) map[string]str
 		if !found {
 			continue
 		}
-		if rest, ok := strings.CutPrefix(id, fmt.Sprintf("row:%d:%d:%.12s:", n, number, digest(lineText(rows[i])))); ok {
+		rest, ok := strings.CutPrefix(id, fmt.Sprintf("row:%d:%d:%.12s:", n, number, digest(lineText(rows[i]))))
+		if ok {
 			current[rows[i].lineID()+":"+rest] = answer
 		}
 	}

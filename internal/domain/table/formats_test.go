@@ -143,19 +143,19 @@ func TestFormatsThatAreRefused(t *testing.T) {
 	locked, err := excelize.Encrypt(make([]byte, 5000), &excelize.Options{Password: "1"})
 	require.NoError(t, err)
 	for what, c := range map[string]struct{ content, code, says string }{
-		"Excel 95":        {strings.Replace(bof, "\x06", "\x05", 1), "format", "Excel 95 或者更早的格式，不能直接导入。请用 Excel 或 WPS 打开"},
-		".xls cut off":    {bof, "unreadable", "损坏"},
-		"encrypted .xls":  {bof + "\x2f\x00\x00\x00", "format", "清空密码"},
-		"encrypted .xlsx": {string(locked), "format", "清空密码"},
-		"frames":          {`<html><script>w("<table></table>")</script><frameset><frame src="a.files/sheet001.htm"></frameset></html>`, "format", "同名文件夹"},
-		"web archive":     {"MIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n\r\n<table>", "format", "单个文件网页"},
-		"sign-in page":    {"<!DOCTYPE html><p>请登录", "format", "没有表格"},
-		"page cut off":    {excelPage[:strings.Index(excelPage, "</table>")], "unreadable", "不完整"},
-		"XML cut off":     {strings.TrimSuffix(spreadsheet2003, "</Workbook>"), "unreadable", "损坏"},
-		"noise":           {"\x00\x01\x02\x03\n\xff", "unreadable", "损坏"},
-		"wide page":       {"<table><tr><td colspan=64><td>a</table>", "too_large", "列过多"},
-		"long tag":        {"<table" + strings.Repeat(" a", maxElement) + ">", "too_large", "文件过大"},
-		"deep page":       {"<table>" + strings.Repeat("<b>", maxOpenElements) + "</table>", "unreadable", "损坏"},
+		"Excel 95":        {content: strings.Replace(bof, "\x06", "\x05", 1), code: "format", says: "Excel 95 或者更早的格式，不能直接导入。请用 Excel 或 WPS 打开"},
+		".xls cut off":    {content: bof, code: "unreadable", says: "损坏"},
+		"encrypted .xls":  {content: bof + "\x2f\x00\x00\x00", code: "format", says: "清空密码"},
+		"encrypted .xlsx": {content: string(locked), code: "format", says: "清空密码"},
+		"frames":          {content: `<html><script>w("<table></table>")</script><frameset><frame src="a.files/sheet001.htm"></frameset></html>`, code: "format", says: "同名文件夹"},
+		"web archive":     {content: "MIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n\r\n<table>", code: "format", says: "单个文件网页"},
+		"sign-in page":    {content: "<!DOCTYPE html><p>请登录", code: "format", says: "没有表格"},
+		"page cut off":    {content: excelPage[:strings.Index(excelPage, "</table>")], code: "unreadable", says: "不完整"},
+		"XML cut off":     {content: strings.TrimSuffix(spreadsheet2003, "</Workbook>"), code: "unreadable", says: "损坏"},
+		"noise":           {content: "\x00\x01\x02\x03\n\xff", code: "unreadable", says: "损坏"},
+		"wide page":       {content: "<table><tr><td colspan=64><td>a</table>", code: "too_large", says: "列过多"},
+		"long tag":        {content: "<table" + strings.Repeat(" a", maxElement) + ">", code: "too_large", says: "文件过大"},
+		"deep page":       {content: "<table>" + strings.Repeat("<b>", maxOpenElements) + "</table>", code: "unreadable", says: "损坏"},
 	} {
 		_, _, err := readSheets("a.xls", []byte(c.content), decodingSpec())
 		refusedAs(t, err, "roll."+c.code, what)

@@ -162,7 +162,7 @@ func (g *grid) finish() ([]line, error) {
 			if m.top < l.number || m.left >= len(l.cells) || l.cells[m.left] == (Cell{}) {
 				continue // empty
 			}
-			open = append(open, value{m, l.cells[m.left], l.rest[m.left]})
+			open = append(open, value{mergedRange: m, cell: l.cells[m.left], rest: l.rest[m.left]})
 			if len(open) > g.spec.Limits.Columns {
 				return nil, errShape // they overlap, which no spreadsheet allows
 			}

@@ -100,7 +100,7 @@ func (f *finder) findPhoneColumn(b *block, phone, from, to int) int {
 	for at := to - 1; at >= from; at-- {
 		endsHeading := func(head string) bool { return strings.HasSuffix(b.head(at).key(), head) }
 		isUsual := endsHeading(c.Head) || slices.ContainsFunc(c.Also, endsHeading)
-		if slices.Contains(b.columns[phone], at) || isUsual && !b.chosen[at] {
+		if slices.Contains(b.columns[phone], at) || (isUsual && !b.chosen[at]) {
 			return at
 		}
 	}

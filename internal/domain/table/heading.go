@@ -230,7 +230,8 @@ func (n names) isUpperRow(upper, heads line) bool {
 	}
 	for at, c := range upper.cells {
 		below := cellAt(heads.cells, at)
-		if _, known := n.lookup(heading{c.Text}); below.Joined && !below.Across || below.Text == "" && !c.Joined && known {
+		_, known := n.lookup(heading{c.Text})
+		if (below.Joined && !below.Across) || (below.Text == "" && !c.Joined && known) {
 			return true
 		}
 	}
@@ -254,7 +255,10 @@ func (n names) isLowerRow(heads, lower line) bool {
 	if heads.number+1 != lower.number || countFilled(lower) == 0 {
 		return false
 	}
-	merged, gap, named, spanned := false, false, false, false
+	merged := false
+	gap := false
+	named := false
+	spanned := false
 	combined := headingsOf(heads.cells, lower.cells)
 	for at, h := range combined {
 		c, above := cellAt(lower.cells, at), cellAt(heads.cells, at)
@@ -263,11 +267,11 @@ func (n names) isLowerRow(heads, lower line) bool {
 			merged = merged || !c.Across
 		case c.Text == "":
 			gap = gap || above.Text != ""
-		case c.Number || c.Date || c.Text[0] >= '0' && c.Text[0] <= '9':
+		case c.Number || c.Date || (c.Text[0] >= '0' && c.Text[0] <= '9'):
 			return false
 		default:
 			found, known := n.lookup(h)
-			named, spanned = named || known && !found.isWord, spanned || above.Text == "" || above.Across
+			named, spanned = named || (known && !found.isWord), spanned || above.Text == "" || above.Across
 		}
 	}
 	hasMoreCells := countFilled(lower) > 1 && countFilled(heads) < countFilled(lower)

@@ -89,7 +89,8 @@ func (h *htmlReader) read(text string) error {
 			h.addText(z.Text())
 		case html.StartTagToken, html.SelfClosingTagToken:
 			t := z.Token()
-			if err = h.startTag(t); err == nil && kind == html.SelfClosingTagToken && t.Data != "td" && t.Data != "th" && t.Data != "tr" {
+			err = h.startTag(t)
+			if err == nil && kind == html.SelfClosingTagToken && t.Data != "td" && t.Data != "th" && t.Data != "tr" {
 				err = h.endTag(t.Data)
 			}
 		case html.EndTagToken:
@@ -168,7 +169,9 @@ func (h *htmlReader) newElement(t html.Token) (element, appearance) {
 	e.tag = t.Data
 	switch e.tag {
 	case "table":
-		e.table, e.group, e.row = len(h.open), len(h.open), len(h.open)
+		e.table = len(h.open)
+		e.group = len(h.open)
+		e.row = len(h.open)
 	case "thead", "tbody", "tfoot":
 		e.group, e.row = len(h.open), len(h.open)
 	case "tr":

@@ -21,7 +21,9 @@ type htmlCell struct {
 }
 
 func (h *htmlReader) startRow(hidden bool) {
-	h.at, h.inRow, h.next = place{row: h.at.row + 1, hidden: hidden}, true, 0
+	h.at = place{row: h.at.row + 1, hidden: hidden}
+	h.inRow = true
+	h.next = 0
 }
 
 func (h *htmlReader) endRow() error {

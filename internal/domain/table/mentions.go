@@ -38,7 +38,8 @@ func (t *Table) markMentionedRows() {
 		if signature.MatchString(note) && !footnote.MatchString(note) {
 			continue
 		}
-		signs, places := slices.DeleteFunc(noteSign.FindAllString(plainForm.Replace(note), maxListed), t.isUsualSign), findPlaces(note)
+		signs := slices.DeleteFunc(noteSign.FindAllString(plainForm.Replace(note), maxListed), t.isUsualSign)
+		places := findPlaces(note)
 		numbered := findNumberedRows(note)
 		hasNote := func(b *block) bool { return slices.Contains(b.footnotes, note) }
 		isFootnote := slices.ContainsFunc(t.blocks, hasNote)
@@ -103,11 +104,11 @@ func (t *Table) findReference(row *Row, note string, signs []string, places [][]
 	}
 	for _, place := range places {
 		n, m := len(own), len(place)
-		if n == 0 || own[n-1] != place[m-1] || n > 2 && m > 2 && own[n-2] != place[m-2] {
+		if n == 0 || own[n-1] != place[m-1] || (n > 2 && m > 2 && own[n-2] != place[m-2]) {
 			continue
 		}
 		// In a whole address, the number of the street may precede that of the building.
-		if m == 1 || own[0] == place[0] || row.Cell(t.spec.Place[0]).Text == "" && slices.Contains(own, place[0]) {
+		if m == 1 || own[0] == place[0] || (row.Cell(t.spec.Place[0]).Text == "" && slices.Contains(own, place[0])) {
 			return strings.Join(place, "-")
 		}
 	}

@@ -28,7 +28,8 @@ func (f *finder) findMissing(all []*block) {
 		}
 		for _, b := range lacking {
 			likely[b], choices[b] = f.likelySource(b, c, all), f.sourceChoices(b, c)
-			if only := choices[b]; len(only) == 1 && (only[0].Value == Absent || c.Kind == Prose && isSuggested(only[0].Value)) {
+			only := choices[b]
+			if len(only) == 1 && (only[0].Value == Absent || (c.Kind == Prose && isSuggested(only[0].Value))) {
 				likely[b] = only[0].Value
 			}
 		}
@@ -71,7 +72,7 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 		isAmbiguous := c.Ambiguous != "" && strings.Contains(q.Default, c.Ambiguous)
 		key, isColumn := strings.CutPrefix(q.Default, byHeading)
 		isClearColumn := isColumn && !isAmbiguous
-		isByShape := c.Like != nil && !c.Like.MatchString(key) || c.Like == nil && c.Kind == Name
+		isByShape := (c.Like != nil && !c.Like.MatchString(key)) || (c.Like == nil && c.Kind == Name)
 		switch {
 		case isClearColumn && isByShape:
 			q = q.ListedLast()
@@ -111,7 +112,7 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 			return answer
 		}
 	}
-	b.named = b.named || c.PerSheet && c.Kind == Word
+	b.named = b.named || (c.PerSheet && c.Kind == Word)
 	q.About += "\nsheet\n" + b.sheet
 	q.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
 	return ask(q)
@@ -248,7 +249,7 @@ func (f *finder) sourceByShape(b *block, c Column) string {
 		hasCodes := f.ambiguousSubstitute(c) >= 0 && !f.spec.Everyone && of.isMostly(numberedAddress.MatchString)
 		isInKey := func(head string) bool { return strings.Contains(of.key, head) }
 		hasAmounts := c.Kind == Amount && of.kind == Amount && slices.ContainsFunc(c.Also, isInKey) && !otherMeasure.MatchString(of.key)
-		return (hasNames || hasAmounts || hasCodes || c.Kind == Prose && strings.HasSuffix(of.key, c.Head)) && !isAlarming(of.key)
+		return (hasNames || hasAmounts || hasCodes || (c.Kind == Prose && strings.HasSuffix(of.key, c.Head))) && !isAlarming(of.key)
 	})
 	isRoom := func(of *contents, _ Column) bool {
 		precedes := func(part int) bool { return len(b.columns[part]) > 0 && b.columnKey(b.columns[part][0]+1) == of.key }
@@ -266,7 +267,7 @@ func (f *finder) sourceByShape(b *block, c Column) string {
 // suggests reports whether the heading or the values of an unused column suggest that it is the given one.
 func (c *contents) suggests(column Column) bool {
 	switch {
-	case column.Like != nil && (column.Like.MatchString(c.key) || column.Required && column.Like.MatchString(c.head.lastKey())):
+	case column.Like != nil && (column.Like.MatchString(c.key) || (column.Required && column.Like.MatchString(c.head.lastKey()))):
 		return true
 	case column.Kind == Word && column.Required:
 		return 2*c.blank < c.rows && c.isMostly(func(v string) bool { return column.suggestedBy(c.key, v) != "" })

@@ -61,7 +61,8 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 			continue
 		}
 		for _, cell := range b.ownCells(l, true) {
-			if m := statedUnit.FindStringSubmatch(bareWan.ReplaceAllString(removeSpaces(norm.NFKC.String(cell.Text)), "${1}万元")); m != nil && !slices.Contains(units, m[1]) {
+			m := statedUnit.FindStringSubmatch(bareWan.ReplaceAllString(removeSpaces(norm.NFKC.String(cell.Text)), "${1}万元"))
+			if m != nil && !slices.Contains(units, m[1]) {
 				units = append(units, m[1])
 			}
 		}

@@ -31,7 +31,9 @@ func findNumberedRows(note string) (found []numberedRows) {
 	note = plainPlace(strings.ReplaceAll(foldWidth(note), "两", "二"))
 	hasBuilding := slices.ContainsFunc(findPlaces(note), func(place []string) bool { return len(place) > 1 })
 	for _, m := range noteNumbers.FindAllStringSubmatch(otherNumber.ReplaceAllString(note, " "), maxAsked) {
-		before, list, after := m[1], m[2], m[3]
+		before := m[1]
+		list := m[2]
+		after := m[3]
 		n := numberedRows{text: before + list}
 		for _, r := range noteRange.FindAllStringSubmatch(list, maxAsked) {
 			from, _ := strconv.Atoi(r[1]) // the pattern matches only digits
@@ -56,7 +58,7 @@ func findNumberedRows(note string) (found []numberedRows) {
 			continue
 		default:
 			n.doors = n.ranges[0][0] > 100
-			n.serials = after == "号" || !isDigits(list) && after != "室"
+			n.serials = after == "号" || (!isDigits(list) && after != "室")
 		}
 		if n.serials || n.doors || n.fromEnd {
 			found = append(found, n)
@@ -87,10 +89,10 @@ func (t *Table) isNumbered(row *Row, n numberedRows) bool {
 		}
 	}
 	serial, err := strconv.Atoi(cellAt(row.line.cells, b.firstColumn).Whole())
-	if err != nil || !slices.Contains(b.unused, b.firstColumn) && !strings.HasSuffix(b.columnKey(b.firstColumn), "序号") {
+	if err != nil || (!slices.Contains(b.unused, b.firstColumn) && !strings.HasSuffix(b.columnKey(b.firstColumn), "序号")) {
 		serial = index + 1
 	}
-	return n.serials && n.has(serial) || n.lines && n.has(row.Number)
+	return (n.serials && n.has(serial)) || (n.lines && n.has(row.Number))
 }
 
 // placedNumber is a part of an estate or a community: 3号楼, 2组.

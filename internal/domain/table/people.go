@@ -56,7 +56,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 	}
 	for _, m := range slices.Concat(bracketedRemark.FindAllStringSubmatch(cell.Text, -1), footnoteMark.FindAllStringSubmatch(cell.Text, -1)) {
 		note := removeSpaces(m[1])
-		if namesakeRemark.MatchString(note) && !isAlarming(note) || m[0] == cell.Text {
+		if (namesakeRemark.MatchString(note) && !isAlarming(note)) || m[0] == cell.Text {
 			continue
 		}
 		const retain = "retain"
@@ -97,11 +97,11 @@ func (t *Table) checkName(row *Row, column int) bool {
 			row.rejectUnusable(column, "有一个姓名写着“"+Shorten(name)+"”，请写出是谁")
 		case identity.IsPlaceholderName(name):
 			row.rejectUnusable(column, "“"+Shorten(name)+"”不是姓名，请写出是谁")
-		case identity.EndsInAndOthers(name) || strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askEndsInAndOthers(row, column, name):
+		case identity.EndsInAndOthers(name) || (strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askEndsInAndOthers(row, column, name)):
 			row.rejectUnusable(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
 		}
 	}
-	if !c.Several && (len(names) > 1 || more != nil && !isAlarming(text) && t.AskSeveral(row, column, more)) {
+	if !c.Several && (len(names) > 1 || (more != nil && !isAlarming(text) && t.AskSeveral(row, column, more))) {
 		row.rejectUnusable(column, "只能填一人"+onePerRow)
 	}
 	if !strings.ContainsFunc(text, func(r rune) bool { return !isPlain(r) }) {
@@ -172,7 +172,7 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 		q := Question{Row: of[text][0].Number, Column: t.Head(column), About: "name\n" + text,
 			Text: fmt.Sprintf("%s的“%s”写着“%s”，不像是姓名。这样写的各行怎么办？%s", of[text][0].At(), t.Head(column), Shorten(text), t.spec.Caution),
 			Choices: slices.DeleteFunc(t.rowChoices("是姓名，照样列入"), func(c Choice) bool {
-				return c.Value == leaveOut && column != t.spec.Subject || strings.HasPrefix(c.Value, asOutcome)
+				return (c.Value == leaveOut && column != t.spec.Subject) || strings.HasPrefix(c.Value, asOutcome)
 			})}
 		if len([]rune(text)) <= 3 && !identity.IsDescription(text) { // a rare surname
 			q.Default = defaultFor(text)

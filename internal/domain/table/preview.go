@@ -108,7 +108,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 		own := rows[:count]
 		rows = rows[count:]
 		noticeable := slices.ContainsFunc(own, func(row *Row) bool { return row.Rejected() || row.isDoubtful() })
-		if !r.edited && (n >= most && !noticeable || len(s.Rows) >= 2*most) {
+		if !r.edited && ((n >= most && !noticeable) || len(s.Rows) >= 2*most) {
 			continue
 		}
 		v := GridRow{ID: b.rowID(r.line), Row: r.number, State: stateUnread}
@@ -149,7 +149,7 @@ func (b *block) shownColumns() (shown []int) {
 func (t *Table) meaningOf(b *block, at int) string {
 	for i, c := range t.spec.Columns {
 		further := slices.ContainsFunc(b.further, func(columns map[int][]int) bool { return slices.Contains(columns[i], at) })
-		if further || slices.Contains(b.columns[i], at) || b.ticked[at] != "" && isRequiredWordColumn(c) {
+		if further || slices.Contains(b.columns[i], at) || (b.ticked[at] != "" && isRequiredWordColumn(c)) {
 			return c.Head
 		}
 	}
@@ -204,7 +204,8 @@ func (t *Table) describeRow(v *GridRow, row *Row) {
 	if state == stateGood && len(marks) > 0 {
 		state = stateDoubt
 	}
-	if order := []string{stateUnread, stateLeft, stateGood, stateDoubt, stateBad}; slices.Index(order, state) > slices.Index(order, v.State) {
+	order := []string{stateUnread, stateLeft, stateGood, stateDoubt, stateBad}
+	if slices.Index(order, state) > slices.Index(order, v.State) {
 		v.State = state
 	}
 	for _, f := range marks {
@@ -242,7 +243,7 @@ func (t *Table) derivedValues(row *Row, further bool) (texts []string) {
 		if cells := row.block.columns[i]; len(cells) > 0 {
 			written = cellAt(row.line.cells, cells[0]).Text
 		}
-		converted := c.Kind == Word || c.Kind == Money || written == "" || further && i == t.spec.Subject
+		converted := c.Kind == Word || c.Kind == Money || written == "" || (further && i == t.spec.Subject)
 		isUsual := cell.Text == "" || cell.Text == c.Assume
 		if !isUsual && cell.Text != written && converted && (!further || written != "") {
 			texts = append(texts, c.Head+" "+c.display(cell))

@@ -91,7 +91,7 @@ func (f *finder) findRecords(b *block) {
 		case title != "":
 			begin(title, l.number)
 		case why == "":
-			b.records = append(b.records, record{l, current, f.answerOn(b, l, "") == NotImported})
+			b.records = append(b.records, record{line: l, section: current, removed: f.answerOn(b, l, "") == NotImported})
 		case why != skipSilently:
 			b.skipped = append(b.skipped, Note{Row: l.number, Text: why})
 		}

@@ -14,7 +14,7 @@ import (
 // speaksAgainstRow reports whether a text in an unused column suggests that its row does not count in this kind of table.
 func (s Spec) speaksAgainstRow(text string) bool {
 	if s.Columns[s.Subject].Kind == Prose && !s.Custom { // an item of work may be about deaths or minors
-		return withdrawnText.MatchString(text) || goneText.MatchString(text) && isPlainAlarm(text)
+		return withdrawnText.MatchString(text) || (goneText.MatchString(text) && isPlainAlarm(text))
 	}
 	return alarmsInAnyTable(text) || s.isUnfit(text)
 }
@@ -164,14 +164,14 @@ func (s Spec) holdsOpinions(c *contents) bool {
 // isCheck reports whether c has the results of a check, or says with yes and no whether something has changed.
 func (c *contents) isCheck() bool {
 	namesCheck := func(part string) bool { return checkHeading.MatchString(foldHeading(part)) }
-	return slices.ContainsFunc(c.head, namesCheck) || c.isYesOrNo() && changeText.MatchString(c.key)
+	return slices.ContainsFunc(c.head, namesCheck) || (c.isYesOrNo() && changeText.MatchString(c.key))
 }
 
 // isSurvey reports whether c has what the people of a poll's roll think or confirm, or the results of something that is no check: 走访结果.
 func (s Spec) isSurvey(c *contents) bool {
 	of, isResult := strings.CutSuffix(c.key, "结果")
 	isOwnWord := slices.Contains(s.Standing, strings.TrimSuffix(c.key, "确认"))
-	return s.holdsOpinions(c) || isOwnWord || s.Opinions != nil && isResult && of != "" && !checkHeading.MatchString(of)
+	return s.holdsOpinions(c) || isOwnWord || (s.Opinions != nil && isResult && of != "" && !checkHeading.MatchString(of))
 }
 
 // isYesOrNo reports whether most values of c are ticks, crosses or their words.

@@ -112,7 +112,7 @@ func addRemark(blocks []*block, m remark) {
 func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	text, why := m.text(b, r), "是空的"
 	v, decided := m.verdicts[text]
-	if !decided || text == "" && v.assumed && t.Continues(row) {
+	if !decided || (text == "" && v.assumed && t.Continues(row)) {
 		return
 	}
 	if text != "" {
@@ -291,7 +291,7 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	isRequest := strings.Contains(text, "请") && !strings.Contains(text, "已")
 	doubtsPart := f.spec.mayListHomes() && namesPart && !marksRows && (countingText.MatchString(text) || changeText.MatchString(text))
 	switch {
-	case named || !isAlarming(text) && !doubtsPart || isLegend(text):
+	case named || (!isAlarming(text) && !doubtsPart) || isLegend(text):
 	case isRequest && !pointsAtRows:
 		f.Note("", 0, "表里写着“%s”，没有照这句话增减哪一行", excerpt(text))
 	default:
@@ -355,7 +355,7 @@ func (t *Table) askAnnotations() {
 		asked := map[string]bool{}
 		for _, row := range t.Rows {
 			note := c.annotation(row.Cell(i).Text)
-			if note == "" || row.left != "" || c.Kind == Day && slices.ContainsFunc(t.spec.Columns, func(c Column) bool { return c.Kind == Word && c.Meaning(note) != "" }) {
+			if note == "" || row.left != "" || (c.Kind == Day && slices.ContainsFunc(t.spec.Columns, func(c Column) bool { return c.Kind == Word && c.Meaning(note) != "" })) {
 				continue // 未交付 for a day of handover is the importer's to read
 			}
 			q := Question{Row: row.Number, Column: c.Head, About: "annotation\n" + note, Choices: t.rowChoices("照样列入"), Default: defaultFor(note),
@@ -385,7 +385,7 @@ func (c Column) annotation(text string) string {
 		return ""
 	}
 	for _, m := range bracketedRemark.FindAllStringSubmatch(text, -1) {
-		if isAlarming(m[1]) || c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北") {
+		if isAlarming(m[1]) || (c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北")) {
 			return removeSpaces(m[1])
 		}
 	}

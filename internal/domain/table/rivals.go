@@ -57,7 +57,7 @@ func (f *finder) askWhichNames(blocks []*block, at int, q Question) (answer stri
 func (c Column) isRivalHeading(key string) bool {
 	who := strings.TrimSuffix(key, "姓名")
 	endsInOwn := slices.ContainsFunc(slices.Concat(c.Also, c.More), func(head string) bool { return strings.HasSuffix(who, head) })
-	return endsInOwn || c.Like != nil && c.Like.MatchString(who) || c.Rival != nil && c.Rival.MatchString(who)
+	return endsInOwn || (c.Like != nil && c.Like.MatchString(who)) || (c.Rival != nil && c.Rival.MatchString(who))
 }
 
 // countEqualCells returns how many records have the same text in two columns of the sheet.

@@ -200,7 +200,8 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 		default:
 			continue
 		}
-		if at := slices.IndexFunc(row.cellErrors, func(f cellError) bool { return f.column == i }); at >= 0 && !into.IsCellRejected(i) {
+		at := slices.IndexFunc(row.cellErrors, func(f cellError) bool { return f.column == i })
+		if at >= 0 && !into.IsCellRejected(i) {
 			f := row.cellErrors[at]
 			f.why += "（" + row.At() + "）"
 			into.cellErrors = append(into.cellErrors, f)

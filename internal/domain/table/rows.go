@@ -31,7 +31,9 @@ func (f *finder) readBlock(b *block) {
 	f.noteLayout(b)
 	b.findSources(len(f.spec.Columns))
 	erase := f.askEraseStruck(b)
-	first, hidden, empty := len(f.all), 0, 0
+	first := len(f.all)
+	hidden := 0
+	empty := 0
 	titles := append([]string{b.sheet}, b.titles()...)
 	f.all = slices.Grow(f.all, len(b.records))
 	for n, r := range b.records {
@@ -289,10 +291,10 @@ func (f *finder) askEraseStruck(b *block) bool {
 // the row, it leaves the row out instead, unless the row has its own Shared values and the next row does not continue it (continued).
 func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 	subject := f.spec.Subject
-	gone := erased[subject].Text == "" && row.Cell(subject).Text != "" || !slices.ContainsFunc(erased, hasOwnValue)
+	gone := (erased[subject].Text == "" && row.Cell(subject).Text != "") || !slices.ContainsFunc(erased, hasOwnValue)
 	ownsShared := false
 	for i, c := range f.spec.Columns {
-		ownsShared = ownsShared || c.Shared && hasOwnValue(erased[i])
+		ownsShared = ownsShared || (c.Shared && hasOwnValue(erased[i]))
 	}
 	if gone && (continued || !ownsShared) {
 		row.LeaveOut("划了删除线")

@@ -22,7 +22,7 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	isCheck := c.isCheck() && !f.spec.isSurvey(c)
 	// Clients of earlier releases answer about single values of any column.
 	isAnswered := func(about string) bool { return f.isAnswered(c, about) }
-	marksAll := isCheck && c.countRows(values) <= max(10, c.rows/10) || isAnswered("rest\n"+keep)
+	marksAll := (isCheck && c.countRows(values) <= max(10, c.rows/10)) || isAnswered("rest\n"+keep)
 	lacksTicks := c.blank > 0 && isMark(usual, yesMarks) && len(m.verdicts) == 0
 	switch {
 	case lacksTicks && (marksAll || isAnswered("remark\n")):
@@ -33,7 +33,7 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	marked := map[string]bool{}
 	var others []string
 	for _, v := range values {
-		marked[v] = marksAll || changeText.MatchString(v) && changeText.MatchString(f.spec.relevantClauses(v)) || isAnswered("remark\n"+v)
+		marked[v] = marksAll || (changeText.MatchString(v) && changeText.MatchString(f.spec.relevantClauses(v))) || isAnswered("remark\n"+v)
 		if _, isDecided := m.verdicts[v]; !isDecided && !marked[v] {
 			others = append(others, v)
 		}
@@ -93,7 +93,7 @@ func (c *contents) exceptions() (values []string, usual string) {
 	values = slices.DeleteFunc(slices.Clone(c.values), func(v string) bool { return IsPlaceholder(v) || isMark(v, noMarks) })
 	filled := c.countRows(values)
 	isUniform := len(values) == 1 && (filled == c.rows || isMark(values[0], yesMarks))
-	if 2*filled <= c.rows || remarkHeading.MatchString(c.head.key()) && !isUniform {
+	if 2*filled <= c.rows || (remarkHeading.MatchString(c.head.key()) && !isUniform) {
 		return slices.DeleteFunc(values, affirmingText.MatchString), ""
 	}
 	usual = slices.MaxFunc(values, func(a, b string) int { return c.count[a] - c.count[b] })

@@ -46,7 +46,7 @@ func (b *workbook) readStyles(name string) error {
 		case isWithin(open, "fills", "fill", "patternFill", "fgColor") && patterned:
 			fills[len(fills)-1] = b.elementColour(start)
 		case isWithin(open, "cellXfs", "xf"):
-			formats = append(formats, format{intAttribute(start, "numFmtId"), intAttribute(start, "fontId"), intAttribute(start, "fillId")})
+			formats = append(formats, format{number: intAttribute(start, "numFmtId"), font: intAttribute(start, "fontId"), fill: intAttribute(start, "fillId")})
 			if len(formats) > maxStyles {
 				return errSize
 			}
@@ -71,8 +71,8 @@ func (b *workbook) readStyles(name string) error {
 
 // builtInStyle returns the style of the built-in number format n, as a Chinese spreadsheet shows it (ECMA-376 part 1, §18.8.30).
 func builtInStyle(n int) style {
-	isCommonDate := n >= 14 && n <= 22 || n >= 45 && n <= 47
-	isChineseDate := n >= 27 && n <= 36 || n >= 50 && n <= 58
+	isCommonDate := (n >= 14 && n <= 22) || (n >= 45 && n <= 47)
+	isChineseDate := (n >= 27 && n <= 36) || (n >= 50 && n <= 58)
 	return style{
 		day:   isCommonDate || isChineseDate,
 		month: slices.Contains([]int{17, 27, 36, 50, 52, 57}, n),
@@ -95,7 +95,8 @@ func parseNumberFormat(format string) style {
 	if slices.Contains([]string{"Standard", "Fixed", "Scientific", "Yes/No", "True/False", "Currency", "Euro Currency"}, format) {
 		return style{} // named formats of HTML and XML Spreadsheet 2003; those of dates have the letters of one
 	}
-	if m := withUnit.FindStringSubmatch(decoration.ReplaceAllString(format, "")); m != nil && !literalPoint.MatchString(format) {
+	m := withUnit.FindStringSubmatch(decoration.ReplaceAllString(format, ""))
+	if m != nil && !literalPoint.MatchString(format) {
 		return style{unit: m[1]}
 	}
 	first, _, _ := strings.Cut(strings.ToLower(literal.ReplaceAllString(format, "")), ";")

@@ -203,7 +203,7 @@ func (s *Summary) OfferCorrections() (err error) {
 		}
 	}
 	for i, c := range t.spec.Columns {
-		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.IsCellRejected(i) }) && (c.Extra || c.Required && !t.Has[i]) {
+		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.IsCellRejected(i) }) && (c.Extra || (c.Required && !t.Has[i])) {
 			continue
 		}
 		form.Columns = append(form.Columns, c.guide())

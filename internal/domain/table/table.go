@@ -83,7 +83,8 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 		keyLines(sheets)
 		t.correctCells(sheets)
 	}
-	if err := (&finder{Table: t, fileName: name, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets); err != nil {
+	err = (&finder{Table: t, fileName: name, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets)
+	if err != nil {
 		return nil, err
 	}
 	if !edited { // only the Grid needs the keys, and a refused file has none

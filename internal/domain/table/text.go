@@ -124,7 +124,8 @@ func fromUTF16(content []byte) (string, bool) {
 				zeros[i%2]++
 			}
 		}
-		if more := max(zeros[0], zeros[1]); more < min(len(content), 1000)/10 || more < 10*min(zeros[0], zeros[1]) || more == 0 {
+		more := max(zeros[0], zeros[1])
+		if more < min(len(content), 1000)/10 || more < 10*min(zeros[0], zeros[1]) || more == 0 {
 			return "", false
 		}
 		if zeros[0] > zeros[1] {

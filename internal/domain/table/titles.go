@@ -21,7 +21,7 @@ func (b *block) titles() (texts []string) {
 // isUnknownTitle reports whether the title of a section or sheet may say more than how the table is divided.
 func (f *finder) isUnknownTitle(title string) bool {
 	title = bareTitle(title)
-	return isAlarming(title) || !f.spec.isPartTitle(title) && !neutralTitle.MatchString(title) && !identity.LooksLikeEstate(title) && !f.isRequiredColumnWord(title)
+	return isAlarming(title) || (!f.spec.isPartTitle(title) && !neutralTitle.MatchString(title) && !identity.LooksLikeEstate(title) && !f.isRequiredColumnWord(title))
 }
 
 // askTitles asks what to do with the rows under each unknown or alarming title of a section, and with those of a sheet that its name

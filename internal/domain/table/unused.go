@@ -82,7 +82,9 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"}, Choice{Value: notRead, Label: "不读这一列"})}
 	says := fmt.Sprintf("“%s”这一列写着“%s”等", c.title, excerpt(c.values[0]))
 	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool { return f.isLikelyOptional(b, column, at) })
-	subject, rival, word := f.spec.Columns[f.spec.Subject], f.rivalledColumn(blocks, at, c), f.contradictedColumn(b, c)
+	subject := f.spec.Columns[f.spec.Subject]
+	rival := f.rivalledColumn(blocks, at, c)
+	word := f.contradictedColumn(b, c)
 	isRival := f.rivalsSubject(blocks, at, c)
 	mayBeCoOwners := subject.Several && !f.spec.headsTenants(c.key) && (isRival || f.numbersBeside(blocks, at) >= 0)
 	addsPeople := (mayBeCoOwners || f.spec.Everyone) && f.namesOtherPeople(blocks, at, c)
@@ -141,10 +143,10 @@ func (f *finder) isLikelyOptional(b *block, column Column, at int) bool {
 	if f.spec.headsTenants(b.head(at).group()) {
 		return false
 	}
-	if column.Required && column.Instead == nil || column.Fallback || b.hasColumn(f.columnByHead(column.Head)) {
+	if (column.Required && column.Instead == nil) || column.Fallback || b.hasColumn(f.columnByHead(column.Head)) {
 		return false
 	}
-	return b.contentsOf(at).suggests(column) && (column.Kind != Document || !b.followsNames(at)) || f.extendsHeading(b, column, at)
+	return (b.contentsOf(at).suggests(column) && (column.Kind != Document || !b.followsNames(at))) || f.extendsHeading(b, column, at)
 }
 
 // extendsHeading reports whether the unused column at has a longer form of the heading of a text or a phone: 主要依据 for 依据, or 户主电话
@@ -183,7 +185,7 @@ func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
 		return -1
 	}
 	for i, column := range f.spec.Columns {
-		if !column.Required || column.Kind != Amount && column.Kind != Money || b.columns[i] == nil || b.chosen[b.columns[i][0]] {
+		if !column.Required || (column.Kind != Amount && column.Kind != Money) || b.columns[i] == nil || b.chosen[b.columns[i][0]] {
 			continue
 		}
 		name := []rune(column.withoutUnit(column.Head))
@@ -232,7 +234,7 @@ func (f *finder) namesOtherPeople(blocks []*block, at int, c *contents) bool {
 		return false
 	}
 	subjects := collectContents(blocks, "", "", func(b *block, r record) string { return removeSpaces(f.recordCells(b, r, false)[f.spec.Subject].Text) })
-	return f.spec.Columns[f.spec.Subject].Several && slices.ContainsFunc(c.values, func(v string) bool { return subjects.count[v] == 0 }) ||
+	return (f.spec.Columns[f.spec.Subject].Several && slices.ContainsFunc(c.values, func(v string) bool { return subjects.count[v] == 0 })) ||
 		c.isMostly(func(v string) bool { return subjects.count[v] == 0 })
 }
 
@@ -243,7 +245,8 @@ func (f *finder) hasNumbers(b *block) bool {
 
 // numbersBeside returns the Spec's column of identity numbers if the unused column behind at holds such numbers, and else -1.
 func (f *finder) numbersBeside(blocks []*block, at int) int {
-	if b := blocks[0]; !slices.Contains(b.unused, at+1) || b.chosen[at+1] || columnContents(blocks, at+1).kind != Document {
+	b := blocks[0]
+	if !slices.Contains(b.unused, at+1) || b.chosen[at+1] || columnContents(blocks, at+1).kind != Document {
 		return -1
 	}
 	return slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document })
@@ -276,7 +279,7 @@ func (f *finder) takeFurtherPeople(blocks []*block, at int) {
 	}
 	for _, b := range blocks {
 		b.further = append(b.further, own)
-		b.unused = slices.DeleteFunc(b.unused, func(other int) bool { return other == at || other == at+1 && documents >= 0 })
+		b.unused = slices.DeleteFunc(b.unused, func(other int) bool { return other == at || (other == at+1 && documents >= 0) })
 	}
 }
 
@@ -311,17 +314,19 @@ func (b *block) hasHeading(key string) bool {
 
 // setsSheetApart reports whether all rows of one of blocks say the same in the unused column at, while another sheet says nothing there.
 func setsSheetApart(blocks, all []*block, at int) bool {
-	key, uniform, silent := blocks[0].columnKey(at), false, false
+	key := blocks[0].columnKey(at)
+	uniform := false
+	silent := false
 	isForeign := func(h heading) bool { return !blocks[0].hasHeading(h.key()) } // a sheet of another layout cannot be compared
 	for _, b := range all {
 		i := slices.IndexFunc(b.unused, func(at int) bool { return b.columnKey(at) == key })
 		if i < 0 {
-			silent = silent || !b.hasHeading(key) && (remarkHeading.MatchString(key) || !slices.ContainsFunc(b.heads, isForeign))
+			silent = silent || (!b.hasHeading(key) && (remarkHeading.MatchString(key) || !slices.ContainsFunc(b.heads, isForeign)))
 			continue
 		}
 		c := b.contentsOf(b.unused[i])
 		silent = silent || len(c.values) == 0
-		uniform = uniform || len(c.values) == 1 && c.blank == 0 && slices.Contains(blocks, b)
+		uniform = uniform || (len(c.values) == 1 && c.blank == 0 && slices.Contains(blocks, b))
 	}
 	return uniform && silent
 }

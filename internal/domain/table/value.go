@@ -84,7 +84,7 @@ func IsInvisible(r rune) bool {
 }
 
 // isPlain reports whether r is printable ASCII or a basic Han character, as nearly all are. No normalization changes these.
-func isPlain(r rune) bool { return r >= ' ' && r <= '~' || isBasicHan(r) }
+func isPlain(r rune) bool { return (r >= ' ' && r <= '~') || isBasicHan(r) }
 
 func isBasicHan(r rune) bool { return r >= 0x4E00 && r <= 0x9FA5 }
 

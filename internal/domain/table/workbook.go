@@ -195,7 +195,7 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	}
 	err = b.parsePart(name, func(open []string, token xml.Token) error {
 		if start, ok := token.(xml.StartElement); ok && isWithin(open, "Relationship") {
-			all = append(all, relationship{attribute(start, "Id"), path.Base(attribute(start, "Type")), partName(source, attribute(start, "Target"))})
+			all = append(all, relationship{id: attribute(start, "Id"), kind: path.Base(attribute(start, "Type")), target: partName(source, attribute(start, "Target"))})
 		}
 		if len(all) > 2*maxParts {
 			return errSize

@@ -174,7 +174,9 @@ func (s *sheetReader) moveTo(name string) error {
 
 // endCell converts the value that has been read by the cell's type and format, and stores it in the grid.
 func (s *sheetReader) endCell() error {
-	value, format, text := strings.TrimSpace(string(s.value)), s.cell.style, s.inline.takeText()
+	value := strings.TrimSpace(string(s.value))
+	format := s.cell.style
+	text := s.inline.takeText()
 	var c Cell
 	switch kind := s.cell.kind; {
 	case value == "" || (kind == "inlineStr" && text.whole != ""):

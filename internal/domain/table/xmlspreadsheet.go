@@ -65,7 +65,11 @@ func (x *xmlSpreadsheet) startElement(open []string, t xml.StartElement) error {
 	case slices.Contains(open, "Styles"):
 		return x.readStyle(open, t)
 	case isWithin(open, "Workbook", "Worksheet"):
-		x.name, x.hidden, x.columns, x.at, x.skip.rows = attribute(t, "Name"), false, nil, place{}, 0
+		x.name = attribute(t, "Name")
+		x.hidden = false
+		x.columns = nil
+		x.at = place{}
+		x.skip.rows = 0
 		x.grid = grid{spec: x.spec, used: &x.used}
 	case isWithin(open, "Table", "Column"):
 		first := max(intAttribute(t, "Index")-1, len(x.columns))

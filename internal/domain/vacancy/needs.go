@@ -84,8 +84,8 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 	if !p.Child && !p.Initiator.IsAllStaff() {
 		level := p.Initiator.Level()
 		add(procedure.Seat{Role: p.Initiator}, "发起", r.filterUnits(func(u record.Unit) bool {
-			return r.held[seat{u.Code, p.Initiator}] && (level == procedure.Department || u.Level == level) ||
-				level != procedure.Department && u.Level == level && !r.canFile(p, u)
+			return (r.held[seat{u.Code, p.Initiator}] && (level == procedure.Department || u.Level == level)) ||
+				(level != procedure.Department && u.Level == level && !r.canFile(p, u))
 		}))
 	}
 	waited := awaitedStages(p, catalog)
@@ -137,7 +137,7 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 			return u.Level == s.Seat.Role.Level() && slices.ContainsFunc(concerned, func(c record.Unit) bool { return strings.HasPrefix(c.Path, u.Path) })
 		})
 		switch {
-		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department:
+		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || (s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department):
 			r.addDemand(&list, s.Seat, s.Title, r.unitsForSeat(p, s.Seat))
 		case len(in) > 0:
 			r.addDemand(&list, s.Seat, s.Title, in)

@@ -109,7 +109,7 @@ func (r *Roster) canFile(p procedure.Procedure, u record.Unit) bool {
 	isFilled := func(role procedure.Role) bool {
 		return r.held[seat{u.Code, role}] || role == procedure.StaffAt(u.Level)
 	}
-	return p.Public && u.Level == procedure.Community || slices.ContainsFunc(p.Starters(), isFilled)
+	return (p.Public && u.Level == procedure.Community) || slices.ContainsFunc(p.Starters(), isFilled)
 }
 
 // unitsForSeat returns all units in which a case of p might need a holder for the seat.
@@ -120,7 +120,7 @@ func (r *Roster) unitsForSeat(p procedure.Procedure, s procedure.Seat) []record.
 		return r.namedUnits(s)
 	case s.Where == procedure.AtDistrict: // as the store does: a unit that has had the post is asked
 		return r.filterUnits(func(u record.Unit) bool {
-			return r.had[seat{u.Code, s.Role}] || s.EveryUnit && u.Level == level
+			return r.had[seat{u.Code, s.Role}] || (s.EveryUnit && u.Level == level)
 		})
 	case s.Where == procedure.AtInitiator:
 		filers := r.filterUnits(func(u record.Unit) bool {

@@ -72,8 +72,8 @@ func (a Allowed) Check(address string) error {
 func (a Allowed) check(u *url.URL) error {
 	host := strings.ToLower(u.Host)
 	name := strings.ToLower(u.Hostname())
-	hasDefaultPort := u.Port() == "" || u.Port() == "443" && u.Scheme == "https"
-	listed := a.hosts[host] || hasDefaultPort && a.hosts[name]
+	hasDefaultPort := u.Port() == "" || (u.Port() == "443" && u.Scheme == "https")
+	listed := a.hosts[host] || (hasDefaultPort && a.hosts[name])
 	switch {
 	case !listed:
 		return errors.New("主机不在允许之列")

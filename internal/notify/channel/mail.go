@@ -205,7 +205,7 @@ func wasConnectionClosed(err error) bool {
 		return false
 	}
 	code := refused.ErrorCode()
-	return refused.Reason == mail.ErrConnCheck || refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == codeUnavailable)
+	return refused.Reason == mail.ErrConnCheck || (refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == codeUnavailable))
 }
 
 // buildMessage returns the mail of a parcel. Its Message-ID is the delivery's id, so that a server can detect a duplicate.

@@ -76,7 +76,7 @@ func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) 
 	}
 	query := url.Values{"PhoneNumbers": {mobile}, "SignName": {a.Sign}, "TemplateCode": {code}, "TemplateParam": {string(variables)}, "OutId": {p.ID}}
 	r.Header.Set("Accept", "application/json")
-	signACS3(r, query, acsCall{"SendSms", "2017-05-25", rand.Text(), a.now()}, a.Account, a.Secret)
+	signACS3(r, query, acsCall{action: "SendSms", version: "2017-05-25", nonce: rand.Text(), at: a.now()}, a.Account, a.Secret)
 	return r, nil
 }
 

@@ -79,10 +79,14 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 	switch c.Provider {
 	case "aliyun":
 		c.URL = cmp.Or(c.URL, aliyunURL)
-		s.title, s.provider, s.refusals = "阿里云", aliyun{c, now}, aliyunRefusals
+		s.title = "阿里云"
+		s.provider = aliyun{c, now}
+		s.refusals = aliyunRefusals
 		required = append(required, [][2]string{{"TEMPLATE_REMINDER", c.Reminder}, {"TEMPLATE_RECEIVED", c.Received}, {"TEMPLATE_RESULT", c.Result}}...)
 	case "mas":
-		s.title, s.provider, s.refusals = "移动云MAS", mas{c}, masRefusals
+		s.title = "移动云MAS"
+		s.provider = mas{c}
+		s.refusals = masRefusals
 		required = append(required, [][2]string{{"URL", c.URL}, {"COMPANY", c.Company}}...)
 	default:
 		return nil, errors.New("GONGZHI_SMS_PROVIDER 只能是 aliyun 或 mas")
@@ -98,7 +102,7 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 	}
 	u, err := url.Parse(c.URL)
 	switch {
-	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "":
+	case err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "":
 		return nil, errors.New("GONGZHI_SMS_URL 应以 https:// 开头，不带账号和参数")
 	case c.Provider == "mas" && strings.Trim(u.Path, "/") == "":
 		return nil, errors.New("GONGZHI_SMS_URL 要写完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
@@ -143,7 +147,7 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	var rest error
 	for i, p := range parcels {
 		deadline, limited := ctx.Deadline()
-		if rest == nil && (ctx.Err() != nil || i > 0 && limited && time.Until(deadline) < s.client.Timeout) { //gongzhi:wallclock a context's deadline is real time
+		if rest == nil && (ctx.Err() != nil || (i > 0 && limited && time.Until(deadline) < s.client.Timeout)) { //gongzhi:wallclock a context's deadline is real time
 			rest = &retry.Postponed{Reason: "这一批短信太多，稍后接着发"}
 		}
 		errs[i] = rest

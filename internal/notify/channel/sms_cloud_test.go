@@ -53,9 +53,13 @@ type smsServer struct {
 func newSMSServer(t *testing.T, answers map[string]http.HandlerFunc) *smsServer {
 	s := &smsServer{answers: answers}
 	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		read, accept, refuse := readAliyun, `{"Code":"OK"}`, `{"Code":"SignatureDoesNotMatch","Message":"`+r.URL.RawQuery+`"}`
+		read := readAliyun
+		accept := `{"Code":"OK"}`
+		refuse := `{"Code":"SignatureDoesNotMatch","Message":"` + r.URL.RawQuery + `"}`
 		if r.URL.Path == "/sms/submit" {
-			read, accept, refuse = readMAS, `{"rspcod":"success","success":true}`, `{"rspcod":"IllegalMac","success":false}`
+			read = readMAS
+			accept = `{"rspcod":"success","success":true}`
+			refuse = `{"rspcod":"IllegalMac","success":false}`
 		}
 		mobile, text, signed := read(t, r)
 		s.mu.Lock()
@@ -87,7 +91,8 @@ func says(status int, body string) http.HandlerFunc {
 func readAliyun(t *testing.T, r *http.Request) (mobile, text string, signed bool) {
 	at, err := time.Parse(time.RFC3339, r.Header.Get("x-acs-date"))
 	assert.NoError(t, err)
-	q, again := r.URL.Query(), &http.Request{Method: r.Method, URL: &url.URL{Host: r.Host, Path: r.URL.Path}, Header: http.Header{}}
+	q := r.URL.Query()
+	again := &http.Request{Method: r.Method, URL: &url.URL{Host: r.Host, Path: r.URL.Path}, Header: http.Header{}}
 	signACS3(again, q, acsCall{"SendSms", "2017-05-25", r.Header.Get("x-acs-signature-nonce"), at}, "id", smsSecret)
 	return q.Get("PhoneNumbers"), q.Get("SignName") + " " + q.Get("TemplateCode") + " " + q.Get("TemplateParam"), again.Header.Get("Authorization") == r.Header.Get("Authorization")
 }
@@ -162,15 +167,15 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 		outcomes string
 		requests int
 	}{
-		"手机号无效":           {code(200, "isv.MOBILE_NUMBER_ILLEGAL"), "[person sent sent]", 3},
-		"频率限制":            {code(200, "isv.BUSINESS_LIMIT_CONTROL"), "[person sent sent]", 3},
-		"模板不对":            {code(200, "isv.SMS_TEMPLATE_ILLEGAL"), "[channel sent sent]", 3},
-		"isv.NEW":         {code(200, "isv.NEW"), "[channel sent sent]", 3},
-		"额度已用完":           {code(200, "isv.DAY_LIMIT_CONTROL"), "[channel channel channel]", 1},
-		"请求太快":            {code(400, "Throttling.User"), "[retry later later]", 1},
-		"GONGZHI_SMS_URL": {http.RedirectHandler("/elsewhere", http.StatusFound).ServeHTTP, "[channel channel channel]", 1},
-		"读不懂，不知道":         {says(504, "<html>"), "[channel later later]", 1},
-		"没有回答，不知道":        {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "[channel later later]", 1},
+		"手机号无效":           {answer: code(200, "isv.MOBILE_NUMBER_ILLEGAL"), outcomes: "[person sent sent]", requests: 3},
+		"频率限制":            {answer: code(200, "isv.BUSINESS_LIMIT_CONTROL"), outcomes: "[person sent sent]", requests: 3},
+		"模板不对":            {answer: code(200, "isv.SMS_TEMPLATE_ILLEGAL"), outcomes: "[channel sent sent]", requests: 3},
+		"isv.NEW":         {answer: code(200, "isv.NEW"), outcomes: "[channel sent sent]", requests: 3},
+		"额度已用完":           {answer: code(200, "isv.DAY_LIMIT_CONTROL"), outcomes: "[channel channel channel]", requests: 1},
+		"请求太快":            {answer: code(400, "Throttling.User"), outcomes: "[retry later later]", requests: 1},
+		"GONGZHI_SMS_URL": {answer: http.RedirectHandler("/elsewhere", http.StatusFound).ServeHTTP, outcomes: "[channel channel channel]", requests: 1},
+		"读不懂，不知道":         {answer: says(504, "<html>"), outcomes: "[channel later later]", requests: 1},
+		"没有回答，不知道":        {answer: func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, outcomes: "[channel later later]", requests: 1},
 	} {
 		server := newSMSServer(t, map[string]http.HandlerFunc{"13800000000": c.answer})
 		config := server.config("aliyun")

@@ -73,7 +73,7 @@ func (a aliyun) queryReceipts(ctx context.Context, client *http.Client, mobile s
 	today := a.now().In(calendar.Zone).Format("20060102")
 	query := url.Values{"PhoneNumber": {mobile}, "SendDate": {today}, "PageSize": {"50"}, "CurrentPage": {"1"}}
 	r.Header.Set("Accept", "application/json")
-	signACS3(r, query, acsCall{"QuerySendDetails", "2017-05-25", rand.Text(), a.now()}, a.Account, a.Secret)
+	signACS3(r, query, acsCall{action: "QuerySendDetails", version: "2017-05-25", nonce: rand.Text(), at: a.now()}, a.Account, a.Secret)
 	answer, err := client.Do(r)
 	if err != nil {
 		return nil, false

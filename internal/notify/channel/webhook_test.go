@@ -158,21 +158,21 @@ func TestWebhookAnswers(t *testing.T) {
 		permanent bool
 		want      string
 	}{
-		"500":                 {500, "", notify.Plain, false, "机器人回答 500"},
-		"429":                 {429, "", notify.Plain, false, "机器人回答 429"},
-		"404":                 {404, "", notify.Plain, true, "机器人回答 404"},
-		"a redirect":          {302, "", notify.Plain, true, "转到别处"},
-		"too many, 企业微信":      {200, `{"errcode":45009,"errmsg":"api freq out of limit, hint: [1653], from ip: 1.2.3.4"}`, notify.WeCom, false, "（代码 45009，原话「api freq out of limit」）"},
-		"too many, 钉钉":        {200, `{"errcode":410100,"errmsg":"发送速度太快而限流"}`, notify.DingTalk, false, "（代码 410100，原话「发送速度太快而限流」）"},
-		"too many, 飞书":        {200, `{"code":11232,"msg":"frequency limited psm"}`, notify.Feishu, false, "代码 11232"},
-		"keyword, 钉钉":         {200, `{"errcode":310000,"errmsg":"keywords not in content"}`, notify.DingTalk, true, "关键词、加签或 IP 设置不符（代码 310000，原话「keywords not in content」）"},
-		"unknown token, 钉钉":   {200, `{"errcode":300005,"errmsg":"token is not exist"}`, notify.DingTalk, true, "地址无效"},
-		"wrong address, 企业微信": {200, `{"errcode":93000,"errmsg":"invalid webhook url"}`, notify.WeCom, true, "地址无效"},
-		"signature, 飞书":       {200, `{"code":19021,"msg":"sign match fail"}`, notify.Feishu, true, "关键词、加签或 IP 设置不符（代码 19021，原话「sign match fail」）"},
-		"keyword, 飞书":         {400, `{"code":19024,"msg":"Key Words Not Found"}`, notify.Feishu, true, "关键词、加签或 IP 设置不符"},
-		"words on many lines": {200, "{\"code\":7,\"msg\":\"a\\nb\\u0000" + strings.Repeat("长", 500) + "\"}", notify.Feishu, false, "原话「a b 长"},
-		"no JSON":             {200, `<html>`, notify.DingTalk, false, "读不懂"},
-		"JSON without a code": {200, `{}`, notify.DingTalk, false, "读不懂"},
+		"500":                 {status: 500, form: notify.Plain, want: "机器人回答 500"},
+		"429":                 {status: 429, form: notify.Plain, want: "机器人回答 429"},
+		"404":                 {status: 404, form: notify.Plain, permanent: true, want: "机器人回答 404"},
+		"a redirect":          {status: 302, form: notify.Plain, permanent: true, want: "转到别处"},
+		"too many, 企业微信":      {status: 200, answer: `{"errcode":45009,"errmsg":"api freq out of limit, hint: [1653], from ip: 1.2.3.4"}`, form: notify.WeCom, want: "（代码 45009，原话「api freq out of limit」）"},
+		"too many, 钉钉":        {status: 200, answer: `{"errcode":410100,"errmsg":"发送速度太快而限流"}`, form: notify.DingTalk, want: "（代码 410100，原话「发送速度太快而限流」）"},
+		"too many, 飞书":        {status: 200, answer: `{"code":11232,"msg":"frequency limited psm"}`, form: notify.Feishu, want: "代码 11232"},
+		"keyword, 钉钉":         {status: 200, answer: `{"errcode":310000,"errmsg":"keywords not in content"}`, form: notify.DingTalk, permanent: true, want: "关键词、加签或 IP 设置不符（代码 310000，原话「keywords not in content」）"},
+		"unknown token, 钉钉":   {status: 200, answer: `{"errcode":300005,"errmsg":"token is not exist"}`, form: notify.DingTalk, permanent: true, want: "地址无效"},
+		"wrong address, 企业微信": {status: 200, answer: `{"errcode":93000,"errmsg":"invalid webhook url"}`, form: notify.WeCom, permanent: true, want: "地址无效"},
+		"signature, 飞书":       {status: 200, answer: `{"code":19021,"msg":"sign match fail"}`, form: notify.Feishu, permanent: true, want: "关键词、加签或 IP 设置不符（代码 19021，原话「sign match fail」）"},
+		"keyword, 飞书":         {status: 400, answer: `{"code":19024,"msg":"Key Words Not Found"}`, form: notify.Feishu, permanent: true, want: "关键词、加签或 IP 设置不符"},
+		"words on many lines": {status: 200, answer: "{\"code\":7,\"msg\":\"a\\nb\\u0000" + strings.Repeat("长", 500) + "\"}", form: notify.Feishu, want: "原话「a b 长"},
+		"no JSON":             {status: 200, answer: `<html>`, form: notify.DingTalk, want: "读不懂"},
+		"JSON without a code": {status: 200, answer: `{}`, form: notify.DingTalk, want: "读不懂"},
 	} {
 		address, got := robot(t, c.status, c.answer)
 		err := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, c.form)})[0]

@@ -78,7 +78,7 @@ func (w *Writer[T]) takeBatch() []entry[T] {
 		if w.Key != nil {
 			key = w.Key(e.item)
 		}
-		if len(batch) == w.Most || w.Key != nil && taken[key] {
+		if len(batch) == w.Most || (w.Key != nil && taken[key]) {
 			rest = append(rest, e)
 			continue
 		}

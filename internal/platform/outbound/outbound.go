@@ -95,7 +95,9 @@ func (p Proxy) Apply(t *http.Transport, permit func(netip.Addr) error) {
 		}
 		return nil
 	}
-	proxyAddress, plain, direct := p.Address(), &net.Dialer{Timeout: dialTimeout}, t.DialContext
+	proxyAddress := p.Address()
+	plain := &net.Dialer{Timeout: dialTimeout}
+	direct := t.DialContext
 	t.DialContext = func(ctx context.Context, network, address string) (net.Conn, error) {
 		if address == proxyAddress || direct == nil {
 			return plain.DialContext(ctx, network, address)

@@ -22,10 +22,10 @@ type Picture struct {
 // Read parses the header of a JPEG or PNG file without decoding its pixels. It returns ErrUnreadable for any other content.
 func Read(content []byte) (Picture, error) {
 	config, format, err := image.DecodeConfig(bytes.NewReader(content))
-	if err != nil || format != "jpeg" && format != "png" {
+	if err != nil || (format != "jpeg" && format != "png") {
 		return Picture{}, ErrUnreadable
 	}
-	return Picture{content, config, format}, nil
+	return Picture{content: content, config: config, format: format}, nil
 }
 
 // Pixels returns the number of pixels.
@@ -42,8 +42,8 @@ type Clean struct {
 func (p Picture) Clean() (Clean, error) {
 	if p.format == "png" {
 		content, err := stripPNG(p.content, p.config)
-		return Clean{content, "png", "image/png"}, err
+		return Clean{Content: content, Extension: "png", MediaType: "image/png"}, err
 	}
 	content, err := stripJPEG(p.content)
-	return Clean{content, "jpg", "image/jpeg"}, err
+	return Clean{Content: content, Extension: "jpg", MediaType: "image/jpeg"}, err
 }

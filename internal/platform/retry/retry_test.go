@@ -26,16 +26,16 @@ func TestJudge(t *testing.T) {
 		failures int
 		wait     time.Duration // 0: no further attempt
 	}{
-		"delivered":             {retry.History{Failures: 3}, nil, 0, 0},
-		"first failure":         {retry.History{}, errRefused, 1, time.Minute},
-		"third failure":         {retry.History{Failures: 2}, errRefused, 3, 4 * time.Minute},
-		"the last wait repeats": {retry.History{Failures: 6}, errRefused, 7, 5 * time.Minute},
-		"last attempt":          {retry.History{Failures: 7}, errRefused, 8, 0},
-		"just in time":          {retry.History{Began: now.Add(-59 * time.Minute)}, errRefused, 1, time.Minute},
-		"too late":              {retry.History{Began: now.Add(-time.Hour)}, errRefused, 1, 0},
-		"permanent":             {retry.History{}, fmt.Errorf("mail: %w", &retry.PermanentError{}), 1, 0},
-		"postponed":             {retry.History{}, &retry.Postponed{}, 0, time.Minute},
-		"postponed until":       {retry.History{Failures: 2}, &retry.Postponed{Until: now.Add(time.Second)}, 2, time.Second},
+		"delivered":             {before: retry.History{Failures: 3}, err: nil, failures: 0, wait: 0},
+		"first failure":         {before: retry.History{}, err: errRefused, failures: 1, wait: time.Minute},
+		"third failure":         {before: retry.History{Failures: 2}, err: errRefused, failures: 3, wait: 4 * time.Minute},
+		"the last wait repeats": {before: retry.History{Failures: 6}, err: errRefused, failures: 7, wait: 5 * time.Minute},
+		"last attempt":          {before: retry.History{Failures: 7}, err: errRefused, failures: 8, wait: 0},
+		"just in time":          {before: retry.History{Began: now.Add(-59 * time.Minute)}, err: errRefused, failures: 1, wait: time.Minute},
+		"too late":              {before: retry.History{Began: now.Add(-time.Hour)}, err: errRefused, failures: 1, wait: 0},
+		"permanent":             {before: retry.History{}, err: fmt.Errorf("mail: %w", &retry.PermanentError{}), failures: 1, wait: 0},
+		"postponed":             {before: retry.History{}, err: &retry.Postponed{}, failures: 0, wait: time.Minute},
+		"postponed until":       {before: retry.History{Failures: 2}, err: &retry.Postponed{Until: now.Add(time.Second)}, failures: 2, wait: time.Second},
 	} {
 		want := retry.Outcome{Err: c.err, At: now, Failures: c.failures}
 		if c.wait > 0 {

@@ -15,7 +15,8 @@ const (
 // Renew re-encrypts an output of SealText with the current key if a former key encrypted it, and otherwise returns it unchanged.
 // The Age says which key had encrypted it.
 func (l Lock) Renew(owner, sealed string) (string, Age) {
-	if _, current := (Lock{aead: l.aead}).OpenText(owner, sealed); current || !strings.HasPrefix(sealed, versionPrefix) {
+	_, current := (Lock{aead: l.aead}).OpenText(owner, sealed)
+	if current || !strings.HasPrefix(sealed, versionPrefix) {
 		return sealed, Current
 	}
 	text, ok := l.OpenText(owner, sealed)

@@ -61,7 +61,8 @@ func TestKept(t *testing.T) {
 // TestRoom: contents of any length open one after the other in the same room, also when the first key that is tried is not theirs.
 func TestRoom(t *testing.T) {
 	t.Parallel()
-	old, both := seal.SingleKeyRing(seal.Key{1}).Lock("people 1"), seal.Ring{Keys: []seal.Key{{2}, {1}}}.Lock("people 1")
+	old := seal.SingleKeyRing(seal.Key{1}).Lock("people 1")
+	both := seal.Ring{Keys: []seal.Key{{2}, {1}}}.Lock("people 1")
 	var buf []byte
 	for _, n := range []int{0, 1, 700, 2, 5000, 699} {
 		want := strings.Repeat("李", n)

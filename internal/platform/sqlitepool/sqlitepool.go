@@ -31,7 +31,7 @@ func Open(dsn string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sql.OpenDB(connector{dsn, plain.Driver(), newLog()}), plain.Close()
+	return sql.OpenDB(connector{dsn: dsn, driver: plain.Driver(), log: newLog()}), plain.Close()
 }
 
 // CachesStatements reports whether a pool was created by Open.

@@ -56,7 +56,7 @@ func TestLimits(t *testing.T) {
 		args  []any
 		want  string
 	}{
-		{"LIMIT ?", []any{2}, "1,2"}, {"LIMIT ?", []any{-1}, "1,2,3"}, {"LIMIT ?2", []any{3, 1}, "1"}, {"LIMIT ? OFFSET ?", []any{1, 2}, "3"},
+		{limit: "LIMIT ?", args: []any{2}, want: "1,2"}, {limit: "LIMIT ?", args: []any{-1}, want: "1,2,3"}, {limit: "LIMIT ?2", args: []any{3, 1}, want: "1"}, {limit: "LIMIT ? OFFSET ?", args: []any{1, 2}, want: "3"},
 	} {
 		var got string
 		require.NoError(t, db.QueryRow("SELECT group_concat(column1) FROM (SELECT * FROM (VALUES (1), (2), (3)) "+c.limit+")", c.args...).Scan(&got))

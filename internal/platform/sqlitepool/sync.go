@@ -67,7 +67,8 @@ func (t unsyncedTx) Rollback() error {
 func (k *cachingConn) stopSyncing() error {
 	if !k.logOpen {
 		// Reading the schema creates the log, which then lasts as long as this connection.
-		if _, err := k.connection.ExecContext(context.Background(), "SELECT count(*) FROM sqlite_master", nil); err != nil {
+		_, err := k.connection.ExecContext(context.Background(), "SELECT count(*) FROM sqlite_master", nil)
+		if err != nil {
 			return err
 		}
 		if err := k.log.file.reopenIfReplaced(); err != nil {
@@ -120,7 +121,8 @@ func LogOf(pool *sql.DB) (*Log, error) {
 		return nil, errors.New("the pool is not one of sqlitepool.Open")
 	}
 	var file string // reading the schema opens the log
-	if err := pool.QueryRow("SELECT file FROM pragma_database_list, (SELECT count(*) FROM sqlite_master) WHERE name = 'main'").Scan(&file); err != nil {
+	err := pool.QueryRow("SELECT file FROM pragma_database_list, (SELECT count(*) FROM sqlite_master) WHERE name = 'main'").Scan(&file)
+	if err != nil {
 		return nil, fmt.Errorf("find the file of the database: %w", err)
 	}
 	if _, err := os.Stat(file + "-wal"); err != nil {

@@ -21,7 +21,12 @@ func vacant(t *testing.T) (Form, Context) {
 	require.NoError(t, err)
 	stay := []election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "male"}, {Name: "乙", Office: rules.Member, Sex: "female"}, {Name: "丙", Office: rules.Member, Sex: "male"}}
 	f := Form{Since: calendar.Date{Year: 2027, Month: 3, Day: 1}, Size: 5, Stay: stay}
-	f.Community, f.Mode, f.Voters, f.Chairs, f.Members, f.Day = "0201", rules.AllVoters, 2400, 1, 1, calendar.Date{Year: 2027, Month: 5, Day: 30}
+	f.Community = "0201"
+	f.Mode = rules.AllVoters
+	f.Voters = 2400
+	f.Chairs = 1
+	f.Members = 1
+	f.Day = calendar.Date{Year: 2027, Month: 5, Day: 30}
 	f.Partial, f.Sitting = true, stay
 	known := committee.Committee{Election: "XW-XJ-2026-001", Mode: rules.AllVoters, Members: stay,
 		Seats: map[rules.Office]int64{rules.Chair: 1, rules.ViceChair: 1, rules.Member: 3}}
@@ -35,39 +40,40 @@ func TestExamine(t *testing.T) {
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
 	}{
-		"two seats are open":         {"", func(*Form, *Context) {}, ""},
-		"vacant from tomorrow":       {"", func(f *Form, c *Context) { f.Since = c.Today.AddDays(1) }, "by_election.since"},
-		"no seat is open":            {"", func(_ *Form, c *Context) { c.Committee.Seats = map[rules.Office]int64{rules.Member: 3} }, "by_election.full"},
-		"both are filled":            {"scheme", func(*Form, *Context) {}, ""},
-		"more than are open":         {"scheme", func(f *Form, _ *Context) { f.Members = 2 }, "by_election.seats"},
-		"more, and nobody knows who": {"scheme", func(f *Form, c *Context) { f.Members, c.Committee = 2, committee.Committee{} }, "by_election.seats"},
-		"a seat that is taken":       {"scheme", func(f *Form, _ *Context) { f.Chairs, f.Vices = 0, 1 }, "by_election.seats"},
-		"too few afterwards":         {"scheme", func(f *Form, _ *Context) { f.Members = 0 }, "by_election.seats"},
-		"a member in another office": {"scheme", func(f *Form, _ *Context) {
+		"two seats are open":         {stage: "", change: func(*Form, *Context) {}, code: ""},
+		"vacant from tomorrow":       {stage: "", change: func(f *Form, c *Context) { f.Since = c.Today.AddDays(1) }, code: "by_election.since"},
+		"no seat is open":            {stage: "", change: func(_ *Form, c *Context) { c.Committee.Seats = map[rules.Office]int64{rules.Member: 3} }, code: "by_election.full"},
+		"both are filled":            {stage: "scheme", change: func(*Form, *Context) {}, code: ""},
+		"more than are open":         {stage: "scheme", change: func(f *Form, _ *Context) { f.Members = 2 }, code: "by_election.seats"},
+		"more, and nobody knows who": {stage: "scheme", change: func(f *Form, c *Context) { f.Members, c.Committee = 2, committee.Committee{} }, code: "by_election.seats"},
+		"a seat that is taken":       {stage: "scheme", change: func(f *Form, _ *Context) { f.Chairs, f.Vices = 0, 1 }, code: "by_election.seats"},
+		"too few afterwards":         {stage: "scheme", change: func(f *Form, _ *Context) { f.Members = 0 }, code: "by_election.seats"},
+		"a member in another office": {stage: "scheme", change: func(f *Form, _ *Context) {
 			f.Stay = append([]election.Member{{Name: "甲 ", Office: rules.Member, Sex: "male"}}, f.Stay[1:]...)
-		}, "committee.office"},
-		"a vetted man as a woman": {"scheme", func(f *Form, c *Context) {
-			f.Stay, c.Committee.Vetted = append([]election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "female"}}, f.Stay[1:]...), []string{"甲"}
-		}, "committee.sex"},
-		"fewer than on the last roll": {"scheme", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} }, "election.voters"},
-		"another size":                {"scheme", func(f *Form, _ *Context) { f.Size = 7 }, "by_election.size"},
-		"somebody is forgotten": {"scheme", func(f *Form, _ *Context) {
+		}, code: "committee.office"},
+		"a vetted man as a woman": {stage: "scheme", change: func(f *Form, c *Context) {
+			f.Stay = append([]election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "female"}}, f.Stay[1:]...)
+			c.Committee.Vetted = []string{"甲"}
+		}, code: "committee.sex"},
+		"fewer than on the last roll": {stage: "scheme", change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} }, code: "election.voters"},
+		"another size":                {stage: "scheme", change: func(f *Form, _ *Context) { f.Size = 7 }, code: "by_election.size"},
+		"somebody is forgotten": {stage: "scheme", change: func(f *Form, _ *Context) {
 			f.Stay = append([]election.Member{{Name: "乙", Office: rules.Member, Sex: "female"}}, f.Stay[2], f.Stay[2])
-		}, ""},
-		"the last day of three months": {"scheme", func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 1} }, ""},
-		"a day later":                  {"scheme", func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 2} }, "by_election.late"},
-		"no day":                       {"scheme", func(f *Form, _ *Context) { f.Day = calendar.Date{} }, "form.required"},
-		"nobody is counted":            {"scheme", func(f *Form, _ *Context) { f.Voters = 0 }, "election.voters"},
-		"the roll comes later":         {"scheme", func(f *Form, _ *Context) { f.Voters, f.Enrolled = 0, true }, ""},
-		"nobody votes":                 {"scheme", func(f *Form, _ *Context) { f.Mode = "" }, "form.required"},
-		"one candidate for one seat": {"final", func(f *Form, _ *Context) {
+		}, code: ""},
+		"the last day of three months": {stage: "scheme", change: func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 1} }, code: ""},
+		"a day later":                  {stage: "scheme", change: func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 2} }, code: "by_election.late"},
+		"no day":                       {stage: "scheme", change: func(f *Form, _ *Context) { f.Day = calendar.Date{} }, code: "form.required"},
+		"nobody is counted":            {stage: "scheme", change: func(f *Form, _ *Context) { f.Voters = 0 }, code: "election.voters"},
+		"the roll comes later":         {stage: "scheme", change: func(f *Form, _ *Context) { f.Voters, f.Enrolled = 0, true }, code: ""},
+		"nobody votes":                 {stage: "scheme", change: func(f *Form, _ *Context) { f.Mode = "" }, code: "form.required"},
+		"one candidate for one seat": {stage: "final", change: func(f *Form, _ *Context) {
 			f.Chairs = 0
 			f.People = []election.Person{{Name: "戊", Office: rules.Member}}
-		}, rules.CodeElection},
-		"two of them": {"final", func(f *Form, _ *Context) {
+		}, code: rules.CodeElection},
+		"two of them": {stage: "final", change: func(f *Form, _ *Context) {
 			f.Chairs, f.Members = 0, 2
 			f.People = []election.Person{{Name: "戊", Office: rules.Member}, {Name: "己", Office: rules.Member}, {Name: "庚", Office: rules.Member}}
-		}, ""},
+		}, code: ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -87,7 +87,8 @@ func (k *checker) checkScheme() {
 		return
 	}
 	left := int64(len(k.Stay))
-	if latest := k.Since.AddMonths(int(k.Figures["vacancy"])); committee.IsTooSmall(left, k.Figures) && k.Day.After(latest) {
+	latest := k.Since.AddMonths(int(k.Figures["vacancy"]))
+	if committee.IsTooSmall(left, k.Figures) && k.Day.After(latest) {
 		first := "plan_nomination_from"
 		if k.Enrolled {
 			first = "plan_registration_from"
@@ -108,7 +109,7 @@ func (k *checker) checkSittingMembers() {
 		if strings.TrimSpace(m.Name) == "" || electing.HasName(names[:i], m.Name) {
 			k.Block("election.name", "sitting", "现任成员第 %d 位没有写姓名，或者写了两次", i+1)
 		}
-		if m.Sex != "female" && m.Sex != "male" || !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
+		if (m.Sex != "female" && m.Sex != "male") || !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
 			k.Block("form.required", "sitting", "请选择%s的职务和性别", m.Name)
 		}
 		committee.CheckMember(&k.Findings, k.Committee, "sitting", m.Name)
@@ -134,7 +135,7 @@ func (k *checker) checkSittingMembers() {
 // are counted by office if the committee is on record, and otherwise from the form.
 func (k *checker) checkSeats() {
 	least, most := k.Figures["committee_least"], k.Figures["committee_most"]
-	if k.Size < least || k.Size > most || k.Committee.Known() && k.Size != k.Committee.Size() {
+	if k.Size < least || k.Size > most || (k.Committee.Known() && k.Size != k.Committee.Size()) {
 		text := fmt.Sprintf("应为 %d 至 %d 名", least, most)
 		if k.Committee.Known() {
 			text = fmt.Sprintf("本届定的是 %d 名", k.Committee.Size())
@@ -148,7 +149,7 @@ func (k *checker) checkSeats() {
 		k.Block("by_election.seats", "members", "请填写补选的名额")
 	case wanted > open:
 		k.Block("by_election.seats", "members", "居民委员会共 %d 名，现有 %d 名，缺 %d 名：不能补选 %d 名（%s第二十四条）", k.Size, len(k.Stay), open, wanted, electing.LawCommittee)
-	case k.Chairs > 1 || k.Chairs == 1 && slices.ContainsFunc(k.Stay, func(m election.Member) bool { return m.Office == rules.Chair }):
+	case k.Chairs > 1 || (k.Chairs == 1 && slices.ContainsFunc(k.Stay, func(m election.Member) bool { return m.Office == rules.Chair })):
 		k.Block("by_election.seats", "chairs", "主任只有 1 名，现在没有缺额（%s第八条）", electing.LawCommittee)
 	case k.Committee.Known() && k.Vices > k.Committee.Open(rules.ViceChair):
 		k.Block("by_election.seats", "vices", "副主任缺 %d 名（%s第二十四条）", k.Committee.Open(rules.ViceChair), electing.LawCommittee)

@@ -36,9 +36,14 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 			f.Stay = append(slices.DeleteFunc(f.Stay, func(o election.Member) bool { return o.Name == m.Name }), m)
 		}
 	}
-	f.Chairs, f.Vices, f.Members, f.Size = seats[rules.Chair], seats[rules.ViceChair], seats[rules.Member], old.Size
+	f.Chairs = seats[rules.Chair]
+	f.Vices = seats[rules.ViceChair]
+	f.Members = seats[rules.Member]
+	f.Size = old.Size
 	if g.Scope == electing.Whole {
-		f.Chairs, f.Vices, f.Members = old.Chairs, old.Vices, old.Members
+		f.Chairs = old.Chairs
+		f.Vices = old.Vices
+		f.Members = old.Members
 	}
 	now, err := committee.Load(ctx, i, f.Community)
 	if err != nil {

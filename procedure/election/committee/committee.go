@@ -161,7 +161,7 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 		return nil, err
 	}
 	// The result of an election may be set aside until the street has put it on file.
-	final := f.Kind != election.Kind && f.Kind != ByElection || f.State == procedure.Completed
+	final := (f.Kind != election.Kind && f.Kind != ByElection) || f.State == procedure.Completed
 	if s.Reviewed {
 		final = s.Certified
 	}

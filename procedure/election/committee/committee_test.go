@@ -123,7 +123,8 @@ func (i imported) VotersOn(_ context.Context, number string) (int64, error) {
 
 func TestRollsOf(t *testing.T) {
 	t.Parallel()
-	p, published := past{events: map[string][]procedure.Event{}}, procedure.Left{Stage: election.Roll.Name, Answer: procedure.Submit}
+	p := past{events: map[string][]procedure.Event{}}
+	published := procedure.Left{Stage: election.Roll.Name, Answer: procedure.Submit}
 	p.add(t, election.Kind, procedure.Completed, `{"mode":"all_voters","voters":500}`, 1, procedure.StageLeft, published, nil)
 	p.add(t, ByElection, procedure.Completed, `{"mode":"resident_reps","voters":45}`, 2, procedure.StageLeft, published, nil)
 	p.add(t, election.Kind, procedure.Running, `{"mode":"all_voters","voters":601}`, 3, procedure.StageLeft, published, nil)

@@ -34,7 +34,9 @@ type Context struct {
 // LoadContext loads a form's Context and declares a procedure.Claim on the committee. Committee and Rolls are empty if community is "".
 func LoadContext(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
 	pack, err := who.Load(election.PackID)
-	c.Today, c.Figures, c.Sources = calendar.DateOf(now), pack.Values(), pack.Local
+	c.Today = calendar.DateOf(now)
+	c.Figures = pack.Values()
+	c.Sources = pack.Local
 	if err != nil || community == "" {
 		return c, err
 	}

@@ -15,7 +15,7 @@ func changesWithRulings(f procedure.Filed, result change, final bool, rulings el
 	rulings = slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Scope == "" })
 	isUnconfirmed := !final && len(rulings) == 0
 	isFinalElection := final && f.Kind == election.Kind
-	if result.apply == nil || isUnconfirmed || rulings.Void() && !isFinalElection {
+	if result.apply == nil || isUnconfirmed || (rulings.Void() && !isFinalElection) {
 		return nil
 	}
 	var before Committee

@@ -21,25 +21,25 @@ func TestExamine(t *testing.T) {
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
 	}{
-		"a letter":                      {"", func(*Form, *Context) {}, ""},
-		"no cause":                      {"", func(f *Form, _ *Context) { f.Cause = "" }, "form.required"},
-		"somebody who does not sit":     {"", func(f *Form, _ *Context) { f.Name = "丁" }, "committee.member"},
-		"it is under way":               {"", func(_ *Form, c *Context) { c.Running = map[string]string{"甲": "XW-ZZ-2027-001"} }, "departure.running"},
-		"tomorrow":                      {"", func(f *Form, _ *Context) { f.Day = today.AddDays(1) }, "departure.day"},
-		"no paper":                      {"", func(f *Form, _ *Context) { f.Proof = "" }, "departure.proof"},
-		"another number of members":     {"", func(f *Form, _ *Context) { f.Serving = 5 }, "committee.serving"},
-		"accepted":                      {"adopt", func(*Form, *Context) {}, "departure.adopted"},
-		"a space hides no running case": {"", func(f *Form, c *Context) { f.Name, c.Running = "甲 ", map[string]string{"甲": "XW-ZZ-2027-001"} }, "departure.running"},
-		"as many as on the roll":        {"adopt", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 60}} }, "departure.adopted"},
-		"fewer than on the roll":        {"adopt", func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 90}} }, "committee.electorate"},
-		"more residents than voters": {"adopt", func(f *Form, c *Context) {
+		"a letter":                      {stage: "", change: func(*Form, *Context) {}, code: ""},
+		"no cause":                      {stage: "", change: func(f *Form, _ *Context) { f.Cause = "" }, code: "form.required"},
+		"somebody who does not sit":     {stage: "", change: func(f *Form, _ *Context) { f.Name = "丁" }, code: "committee.member"},
+		"it is under way":               {stage: "", change: func(_ *Form, c *Context) { c.Running = map[string]string{"甲": "XW-ZZ-2027-001"} }, code: "departure.running"},
+		"tomorrow":                      {stage: "", change: func(f *Form, _ *Context) { f.Day = today.AddDays(1) }, code: "departure.day"},
+		"no paper":                      {stage: "", change: func(f *Form, _ *Context) { f.Proof = "" }, code: "departure.proof"},
+		"another number of members":     {stage: "", change: func(f *Form, _ *Context) { f.Serving = 5 }, code: "committee.serving"},
+		"accepted":                      {stage: "adopt", change: func(*Form, *Context) {}, code: "departure.adopted"},
+		"a space hides no running case": {stage: "", change: func(f *Form, c *Context) { f.Name, c.Running = "甲 ", map[string]string{"甲": "XW-ZZ-2027-001"} }, code: "departure.running"},
+		"as many as on the roll":        {stage: "adopt", change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 60}} }, code: "departure.adopted"},
+		"fewer than on the roll":        {stage: "adopt", change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 90}} }, code: "committee.electorate"},
+		"more residents than voters": {stage: "adopt", change: func(f *Form, c *Context) {
 			f.Body, c.Rolls = rules.Residents, committee.Rolls{rules.AllVoters: {Voters: 50}}
-		}, "departure.adopted"},
-		"nobody has met":             {"adopt", func(f *Form, _ *Context) { f.Body = "" }, "form.required"},
-		"they met before the letter": {"adopt", func(f *Form, _ *Context) { f.Held = f.Day.AddDays(-1) }, "departure.held"},
-		"more came than could":       {"adopt", func(f *Form, _ *Context) { f.Present = 61 }, "departure.meeting"},
-		"less than two thirds":       {"adopt", func(f *Form, _ *Context) { f.Present = 39 }, "departure.quorum"},
-		"half of them":               {"adopt", func(f *Form, _ *Context) { f.Yes = 20 }, "departure.result"},
+		}, code: "departure.adopted"},
+		"nobody has met":             {stage: "adopt", change: func(f *Form, _ *Context) { f.Body = "" }, code: "form.required"},
+		"they met before the letter": {stage: "adopt", change: func(f *Form, _ *Context) { f.Held = f.Day.AddDays(-1) }, code: "departure.held"},
+		"more came than could":       {stage: "adopt", change: func(f *Form, _ *Context) { f.Present = 61 }, code: "departure.meeting"},
+		"less than two thirds":       {stage: "adopt", change: func(f *Form, _ *Context) { f.Present = 39 }, code: "departure.quorum"},
+		"half of them":               {stage: "adopt", change: func(f *Form, _ *Context) { f.Yes = 20 }, code: "departure.result"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -137,7 +137,8 @@ func (k *checker) checkFiling() {
 	if k.Day.IsZero() || k.Day.After(k.Today) {
 		k.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
 	}
-	if m, sits := k.Committee.Find(k.Name); sits && k.Cause == Resignation && !k.Day.IsZero() && k.Day.Before(k.Committee.Elected[m.Name]) {
+	m, sits := k.Committee.Find(k.Name)
+	if sits && k.Cause == Resignation && !k.Day.IsZero() && k.Day.Before(k.Committee.Elected[m.Name]) {
 		k.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, k.Committee.Elected[m.Name].Long(), electing.LawCommittee)
 	} else if doubt := k.deemedDoubt(); doubt != "" {
 		k.Warn("departure.deemed", "day", "%s", doubt)
@@ -160,7 +161,8 @@ func (k *checker) checkMeeting() {
 		k.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
 	}
 	// More residents may attend an assembly than have registered to vote.
-	if mode := modes[k.Body]; k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.LowerBound(mode).Voters) {
+	mode := modes[k.Body]
+	if k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.LowerBound(mode).Voters) {
 		committee.CheckElectorate(&k.Findings, k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
 	}
 	if doubt := k.meetingSizeDoubt(); doubt != "" && len(k.Findings) == 0 {

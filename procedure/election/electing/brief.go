@@ -78,7 +78,7 @@ type personVotes struct {
 func listVotes(t Tally) (all []personVotes) {
 	for _, o := range t.Result.Offices {
 		for _, test := range o.Tests {
-			all = append(all, personVotes{test.About, o.Office, procedure.BriefBar{Value: test.Part, Need: min(o.Need, test.Whole+1), Total: test.Whole}})
+			all = append(all, personVotes{name: test.About, office: o.Office, bar: procedure.BriefBar{Value: test.Part, Need: min(o.Need, test.Whole+1), Total: test.Whole}})
 		}
 	}
 	return all

@@ -40,13 +40,15 @@ func lastMinute(text string) (last int, ok bool) {
 	text = bareStart.ReplaceAllString(bareRange.ReplaceAllString(text, "${1}点至${2}点"), "${1}${2}点至")
 	first, afternoon := -1, false
 	for _, m := range timeOfDay.FindAllStringSubmatch(text, -1) {
-		part, hour, minute := m[1], parseNumeral(m[2]), parseNumeral(m[3]+m[4])
+		part := m[1]
+		hour := parseNumeral(m[2])
+		minute := parseNumeral(m[3] + m[4])
 		at := hour*60 + minute
 		switch {
 		case hour == 12 && (part == "晚" || part == "夜"),
 			hour < 12 && (part == "下午" || part == "晚" || part == "夜"),
 			hour < 6 && part == "中午",
-			hour < 12 && part == "" && (afternoon || at < first && first <= 12*60): // 8点到6点, 晚上7点到9点
+			hour < 12 && part == "" && (afternoon || (at < first && first <= 12*60)): // 8点到6点, 晚上7点到9点
 			at, afternoon = at+12*60, true
 		}
 		if minute > 59 || at > 24*60 {

@@ -22,7 +22,7 @@ func (p Place) Names(voter RollLine) bool {
 	index := IndexRoll([]RollLine{voter})
 	return slices.ContainsFunc(p.Voters, func(name string) bool {
 		_, remark := identity.SplitRemark(name)
-		return len(index.FindByRemark(name)) > 0 || remark == "" && identity.SameName(name, voter.Name)
+		return len(index.FindByRemark(name)) > 0 || (remark == "" && identity.SameName(name, voter.Name))
 	})
 }
 

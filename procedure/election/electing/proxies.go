@@ -12,7 +12,7 @@ type StruckTest func(name, no string) bool
 
 // hasLapsed reports whether a party to p is no longer a voter (art. 19). An agent need not be on a roll of households.
 func (p Proxy) hasLapsed(mode rules.ElectionMode, isStruck StruckTest) bool {
-	return isStruck(p.Voter, p.VoterNo) || mode != rules.HouseholdReps && isStruck(p.Agent, p.AgentNo)
+	return isStruck(p.Voter, p.VoterNo) || (mode != rules.HouseholdReps && isStruck(p.Agent, p.AgentNo))
 }
 
 // StandingProxies returns the proxies that have not lapsed.

@@ -20,7 +20,7 @@ func (f Fact) Known() bool { return !f.At.IsZero() }
 
 // And combines two preconditions of a document: it returns the first one that is not on record or, if both are on record, the later one.
 func (f Fact) And(other Fact) Fact {
-	if !f.Known() || other.Known() && f.At.After(other.At) {
+	if !f.Known() || (other.Known() && f.At.After(other.At)) {
 		return f
 	}
 	return other

@@ -110,7 +110,10 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 		case procedure.Posted:
 			switch p.What {
 			case NoticeAnnulled:
-				r.At, r.Scope, r.Unseated, r.From = m.At, form.Scope, form.Winners, form.From
+				r.At = m.At
+				r.Scope = form.Scope
+				r.Unseated = form.Winners
+				r.From = form.From
 			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
 			case NoticeReseated:
@@ -208,7 +211,8 @@ func (rs Rulings) Unseats(name string) bool {
 // TrueWinner returns who holds the seat for which the named person was announced, after the recounts of the rulings.
 func (rs Rulings) TrueWinner(announced string) string {
 	for _, r := range rs {
-		if i := slices.IndexFunc(r.Reseated, func(s Reseat) bool { return identity.SameName(s.Announced, announced) }); i >= 0 {
+		i := slices.IndexFunc(r.Reseated, func(s Reseat) bool { return identity.SameName(s.Announced, announced) })
+		if i >= 0 {
 			announced = r.Reseated[i].Winner
 		}
 	}

@@ -61,7 +61,9 @@ func (s *State) Apply(m procedure.Moment, payload any) error {
 			}
 			c.Tally.fillLegacyVoidEffect()
 		}
-		s.Counts, s.Reopened, s.Reopening = append(s.Counts, c), 0, Reopening{}
+		s.Counts = append(s.Counts, c)
+		s.Reopened = 0
+		s.Reopening = Reopening{}
 	case procedure.Left:
 		if p.Answer == Recount {
 			s.Reopened, s.Reopening = s.LastCount().Ballot, Reopening{Ordered: true}

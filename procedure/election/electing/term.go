@@ -22,7 +22,7 @@ func TermRulesOf(pack rules.Pack) (r TermRules, err error) {
 	for _, f := range []struct {
 		key, unit string
 		into      *int
-	}{{"term", rules.UnitYear, &r.Years}, {"term_reminder", rules.UnitMonth, &r.Remind}, {"term_listed", rules.UnitMonth, &r.Listed}} {
+	}{{key: "term", unit: rules.UnitYear, into: &r.Years}, {key: "term_reminder", unit: rules.UnitMonth, into: &r.Remind}, {key: "term_listed", unit: rules.UnitMonth, into: &r.Listed}} {
 		figure, err := pack.Figure(f.key)
 		if err == nil && figure.Unit != f.unit {
 			err = fmt.Errorf("figure %q counts %s, not %s", f.key, figure.Unit, f.unit)
@@ -69,7 +69,7 @@ func (t *Term) ComputeEnd(r TermRules) {
 		t.Ends = t.Elected.AddMonths(12 * r.Years)
 	}
 	approved := calendar.DateOf(t.Postponed.At)
-	if t.Postponed.Until.IsZero() || t.Elected.After(approved) || !t.Entry.Ends.IsZero() && t.Entry.On.After(approved) {
+	if t.Postponed.Until.IsZero() || t.Elected.After(approved) || (!t.Entry.Ends.IsZero() && t.Entry.On.After(approved)) {
 		t.Postponed = Ruling{}
 		return
 	}

@@ -66,7 +66,7 @@ type intake struct {
 
 // Intake returns the functions that validate and file programmes.
 func Intake(r electing.Reads) procedure.Intake {
-	i := intake{r, election.Intake(r), party.Intake(r)}
+	i := intake{Units: r, committee: election.Intake(r), party: party.Intake(r)}
 	return procedure.Intake{
 		Check: procedure.CheckParsed(procedure.Decode[Form], i.Check), File: procedure.FileParsed(procedure.Decode[Form], i.File),
 		Corrections: procedure.CorrectionRules{Finals: []procedure.Final{{

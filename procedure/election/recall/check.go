@@ -100,7 +100,8 @@ func (k *checker) checkVerifiedVoters() {
 
 // warnIfUnverified adds a Doubt if the petition says that the last roll is out of date, and the street has verified no number of voters.
 func (k *checker) warnIfUnverified() {
-	if roll := k.Rolls[k.By]; k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
+	roll := k.Rolls[k.By]
+	if k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
 		k.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
 			k.All, roll.Case, roll.Voters, electing.LawCommittee)
 	}

@@ -184,7 +184,8 @@ func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	case NoticeMoved:
 		p.Title, p.Text = "罢免投票改期公告", fmt.Sprintf("罢免投票改在%s进行。", f.Day.Long())
 	case NoticeAgain:
-		p.Title, p.Text = "重新投票公告", fmt.Sprintf("上次投票无效。重新投票定于%s进行，地点与上次相同。", f.Next.Long())
+		p.Title = "重新投票公告"
+		p.Text = fmt.Sprintf("上次投票无效。重新投票定于%s进行，地点与上次相同。", f.Next.Long())
 	case electing.NoticeResult:
 		p.Title, p.Text = "罢免投票结果公告", result
 	default:

@@ -142,7 +142,7 @@ func (i intake) narrowToFailed(ctx context.Context, e Earlier, figures map[strin
 	people := e.People
 	e.People = nil
 	for _, v := range s.Votes {
-		if v.State == rules.ElectionVoid || v.State == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
+		if v.State == rules.ElectionVoid || (v.State == rules.ElectionTooFew && figures["recall_again_few"] == 0) {
 			continue
 		}
 		e.People = slices.DeleteFunc(slices.Clone(people), func(name string) bool { return slices.Contains(v.Recalled, name) })
@@ -196,7 +196,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	if len(rolls) > 0 && rolls[form.By].Voters != form.All {
 		facts.Unconfirmed = form.All
 	}
-	if facts.Decided, err = form.polling().Decide(ctx, i, who, now, election.Heading{Title: facts.Title, Community: h.Community, Street: h.Office}); err != nil {
+	facts.Decided, err = form.polling().Decide(ctx, i, who, now, election.Heading{Title: facts.Title, Community: h.Community, Street: h.Office})
+	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	filing, err := Procedure().File(who, facts)
@@ -275,7 +276,9 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.lastVotingDay(in.Filed.Figures),
 		Basis: Call.Under(in.Filed.Sources).Basis}
 	if f.Day.IsZero() {
-		vote.Day, vote.Chosen, vote.Title = vote.Latest, false, "投票表决的最后一天"
+		vote.Day = vote.Latest
+		vote.Chosen = false
+		vote.Title = "投票表决的最后一天"
 	}
 	if !f.Next.IsZero() {
 		vote.Day = f.Next

@@ -71,7 +71,9 @@ func forRecall(s procedure.Stage) procedure.Stage {
 // ByStreet assigns the stage Call to the street, for a recall of the chair or after the committee's deadline. No law
 // covers this.
 func ByStreet(s procedure.Stage) procedure.Stage {
-	s.Seat, s.EscalateTo, s.Silence = street, district, procedure.Duty
+	s.Seat = street
+	s.EscalateTo = district
+	s.Silence = procedure.Duty
 	s.Basis = procedure.Basis{Text: "本平台设定：居民委员会逾期没有召集，或者被提出罢免的是主任的，由街道办事处召集", Tag: "D"}
 	return s
 }

@@ -150,19 +150,19 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		answer procedure.Answer
 		want   string // a pattern for the signers, titles and texts
 	}{
-		{Form{}, byStreet, Street.Decide, procedure.Object, "^望潮街道办事处 换届选举：申诉处理结果公告 .*申诉不成立，维持选举结果。\n.*15 日内"},
-		{Form{}, byStreet, Street.Decide, procedure.Keep, "反映的问题属实，不影响选举结果"},
-		{Form{}, byStreet, Street.Decide, election.Recount, "^$"},
-		{Form{}, byStreet, Street.Recount, procedure.Keep, "选票已经重新清点"},
-		{Form{}, byStreet, Street.Annul, procedure.Abandon, "^$"},
-		{Form{Scope: electing.Whole, Ground: "count"}, byStreet, Street.Annul, procedure.Submit, "没有公开唱票、计票，现认定整个选举无效。重新.*申诉成立，整个选举无效"},
-		{Form{Scope: electing.Offices, Offices: []rules.Office{rules.Chair}}, byStreet, Street.Annul, procedure.Submit, "主任的选举无效，其他职务的选举有效"},
-		{Form{Scope: electing.Winners}, byStreet, Street.Annul, procedure.Submit, "当选无效公告.*部分人员当选无效"},
-		{Form{Reseated: reseated}, byStreet, Street.Reseat, procedure.Submit, "当选人更正公告 经重新清点.*当选人已经按重新清点的结果更正"},
-		{Form{Voters: 1001}, byStreet, Street.Reseat, procedure.Submit, "选举结果更正公告.*原为 1000 人，现为 1001 人.*申诉成立.*当选人不变"},
-		{Form{Round: Own, Reseated: reseated}, byStreet, Street.Reseat, procedure.Submit, "当选人更正公告 经核实.*其他人的当选有效：$"},
-		{Form{Round: Appeal}, byDistrict, District.Decide, procedure.Object, "^临河区人民政府 换届选举：申诉复核结果公告 .*经复核，复核申请不成立，维持原处理决定。$"},
-		{Form{Round: Appeal, Appeals: "SS-1"}, byDistrict, District.Decide, procedure.Keep, "已经公布的无效认定不撤销"},
+		{form: Form{}, who: byStreet, stage: Street.Decide, answer: procedure.Object, want: "^望潮街道办事处 换届选举：申诉处理结果公告 .*申诉不成立，维持选举结果。\n.*15 日内"},
+		{form: Form{}, who: byStreet, stage: Street.Decide, answer: procedure.Keep, want: "反映的问题属实，不影响选举结果"},
+		{form: Form{}, who: byStreet, stage: Street.Decide, answer: election.Recount, want: "^$"},
+		{form: Form{}, who: byStreet, stage: Street.Recount, answer: procedure.Keep, want: "选票已经重新清点"},
+		{form: Form{}, who: byStreet, stage: Street.Annul, answer: procedure.Abandon, want: "^$"},
+		{form: Form{Scope: electing.Whole, Ground: "count"}, who: byStreet, stage: Street.Annul, answer: procedure.Submit, want: "没有公开唱票、计票，现认定整个选举无效。重新.*申诉成立，整个选举无效"},
+		{form: Form{Scope: electing.Offices, Offices: []rules.Office{rules.Chair}}, who: byStreet, stage: Street.Annul, answer: procedure.Submit, want: "主任的选举无效，其他职务的选举有效"},
+		{form: Form{Scope: electing.Winners}, who: byStreet, stage: Street.Annul, answer: procedure.Submit, want: "当选无效公告.*部分人员当选无效"},
+		{form: Form{Reseated: reseated}, who: byStreet, stage: Street.Reseat, answer: procedure.Submit, want: "当选人更正公告 经重新清点.*当选人已经按重新清点的结果更正"},
+		{form: Form{Voters: 1001}, who: byStreet, stage: Street.Reseat, answer: procedure.Submit, want: "选举结果更正公告.*原为 1000 人，现为 1001 人.*申诉成立.*当选人不变"},
+		{form: Form{Round: Own, Reseated: reseated}, who: byStreet, stage: Street.Reseat, answer: procedure.Submit, want: "当选人更正公告 经核实.*其他人的当选有效：$"},
+		{form: Form{Round: Appeal}, who: byDistrict, stage: District.Decide, answer: procedure.Object, want: "^临河区人民政府 换届选举：申诉复核结果公告 .*经复核，复核申请不成立，维持原处理决定。$"},
+		{form: Form{Round: Appeal, Appeals: "SS-1"}, who: byDistrict, stage: District.Decide, answer: procedure.Keep, want: "已经公布的无效认定不撤销"},
 	} {
 		tc.form.Community, tc.form.Election, tc.form.Received = "0101", "XJ-1", electionDay
 		filing, _, err := ComplaintIntake(r).File(t.Context(), r.marshal(tc.form), tc.who, r.today.Start())

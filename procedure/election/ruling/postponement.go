@@ -118,7 +118,8 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	if n := len(f.Communities); n == 0 || len(slices.Compact(slices.Sorted(slices.Values(f.Communities)))) < n ||
+	n := len(f.Communities)
+	if n == 0 || len(slices.Compact(slices.Sorted(slices.Values(f.Communities)))) < n ||
 		slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(own, c) }) {
 		found.Block("election.community", "communities", "请选择本街道的社区，每个只选一次")
 		return procedure.Check{Findings: found}, nil

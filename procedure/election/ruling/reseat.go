@@ -98,7 +98,7 @@ func (k *checker) checkRollSize(held election.Held) {
 func (k *checker) checkTrueWinner(held election.Held, row electing.Reseat, office rules.Office, everybody []string) {
 	barred := slices.Concat(everybody, held.Asked.Barred, held.Asked.Retired, held.Asked.Died, held.Asked.Disqualified)
 	for _, c := range slices.Backward(held.State().Standing()) {
-		if c.Tally == nil || k.Ballot != 0 && c.Ballot != k.Ballot || !wasVotedFor(c.Tally.Sheet, office, row.Winner) {
+		if c.Tally == nil || (k.Ballot != 0 && c.Ballot != k.Ballot) || !wasVotedFor(c.Tally.Sheet, office, row.Winner) {
 			continue
 		}
 		need := int64(1)
@@ -119,7 +119,7 @@ func (k *checker) checkTrueWinner(held election.Held, row electing.Reseat, offic
 
 func wasVotedFor(sheet rules.CountSheet, office rules.Office, name string) bool {
 	return slices.ContainsFunc(sheet.Offices, func(o rules.OfficeCount) bool {
-		isOffice := o.Office == office || o.Office == rules.WomanMember && office == rules.Member
+		isOffice := o.Office == office || (o.Office == rules.WomanMember && office == rules.Member)
 		return isOffice && slices.ContainsFunc(o.Votes, func(v rules.Votes) bool { return v.Name == name })
 	})
 }

@@ -81,7 +81,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期"},
 			{Answer: procedure.Abandon, Label: "不认定无效", Said: "不认定无效", Effect: procedure.Stop, Opinion: true, After: "选举结果不变"},
 		}}
-	return Level{decide, recount, newReseatStage(seat, suffix, prefix), annul}
+	return Level{Decide: decide, Recount: recount, Reseat: newReseatStage(seat, suffix, prefix), Annul: annul}
 }
 
 // Repeat sets the day on which a void election is held again.
@@ -100,10 +100,14 @@ var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "�
 // Complaints returns the procedure 选举结果申诉.
 func Complaints() procedure.Procedure {
 	p := baseProcedure()
-	p.Kind, p.Name, p.Prefix, p.Start = electing.Complaint, "选举结果申诉", "XS", "登记申诉"
+	p.Kind = electing.Complaint
+	p.Name = "选举结果申诉"
+	p.Prefix = "XS"
+	p.Start = "登记申诉"
 	p.Summary = "居民对换届选举或者补选的结果有异议，书面向街道或者区里申诉；选举办结以后也可以。处理期间结果仍然有效。备案以后自己发现登记有误的，也在这里更正。"
 	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
-	p.Prepare, p.Decides = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}, []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
+	p.Prepare = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}
+	p.Decides = []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
 	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat,
 		Street.Annul, District.Annul, Repeat}
@@ -115,10 +119,14 @@ func Complaints() procedure.Procedure {
 // Annulments returns the procedure 认定选举无效.
 func Annulments() procedure.Procedure {
 	p := baseProcedure()
-	p.Kind, p.Name, p.Prefix, p.Start = electing.Annulment, "认定选举无效", "WX", "提出认定"
+	p.Kind = electing.Annulment
+	p.Name = "认定选举无效"
+	p.Prefix = "WX"
+	p.Start = "提出认定"
 	p.Summary = "街道或者区里发现选举违反程序，认定整个选举、部分职务的选举或者某人的当选无效；备案、办结以后也可以。"
 	p.Duration = "认定无效后 30 日内重新选举"
-	p.Prepare, p.Decides = []string{"哪个社区的选举", "查明的事实"}, []string{"街道或者区级机关认定", "街道发起重新选举"}
+	p.Prepare = []string{"哪个社区的选举", "查明的事实"}
+	p.Decides = []string{"街道或者区级机关认定", "街道发起重新选举"}
 	p.Bound, p.SealedWhy = true, "不再认定的，请在待办里点「不认定无效」。已经公布的认定不能撤销。"
 	p.Stages = []procedure.Stage{Street.Annul, District.Annul, Repeat}
 	p.Graph = annulmentFlowchart

@@ -118,7 +118,7 @@ func (s System) Solve() (System, bool) {
 	}
 	for round, changed := 0, true; changed; round++ {
 		*s.Steps += len(s.Rules)
-		if *s.Steps > MaxSteps || round == 2*len(s.Least) && s.withImplied().diverges() {
+		if *s.Steps > MaxSteps || (round == 2*len(s.Least) && s.withImplied().diverges()) {
 			return s, false
 		}
 		changed = false
@@ -152,7 +152,7 @@ func (s System) diverges() bool {
 		changed := false
 		for _, q := range s.Rules {
 			f, a := new(big.Rat).Mul(factor[q.low], big.NewRat(q.num, q.den)), added[q.low]+q.Adds[0]
-			if order := f.Cmp(factor[q.high]); order > 0 || order == 0 && a > added[q.high] {
+			if order := f.Cmp(factor[q.high]); order > 0 || (order == 0 && a > added[q.high]) {
 				factor[q.high], added[q.high], changed = f, a, true
 			}
 		}

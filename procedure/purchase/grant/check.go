@@ -158,7 +158,7 @@ func (k *checker) checkNeeds() {
 		for _, t := range []struct {
 			name, text string
 			most       int
-		}{{"方向", n.Field, 30}, {"需求", n.Text, 1000}} {
+		}{{name: "方向", text: n.Field, most: 30}, {name: "需求", text: n.Text, most: 1000}} {
 			if strings.TrimSpace(t.text) == "" || utf8.RuneCountInString(t.text) > t.most {
 				k.Block("form.required", "needs", "第 %d 项：请填写%s，最多 %d 字", i+1, t.name, t.most)
 			}

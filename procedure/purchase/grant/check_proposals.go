@@ -81,7 +81,7 @@ func (k *checker) checkReview() {
 		for _, tie := range j.Ties {
 			code, _ := identity.CreditCode(tie)
 			if slices.ContainsFunc(f.Proposals, func(p Proposal) bool {
-				return p.Passed && (identity.SimilarFirm(p.Name, tie) || code != "" && k.codeOf(p) == code)
+				return p.Passed && (identity.SimilarFirm(p.Name, tie) || (code != "" && k.codeOf(p) == code))
 			}) {
 				k.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换", j.Name, tie)
 			}
@@ -124,7 +124,8 @@ func (ch *checker) checkSelection() {
 	sum, followsReserve := int64(0), false
 	for i, grant := range form.Grants {
 		named, _ := form.findProposal(grant.Name)
-		if j := slices.IndexFunc(ranked, func(scored rules.Scored) bool { return scored.Bidder == form.label(named) }); j > i && areTied(ranked[i], ranked[j]) {
+		j := slices.IndexFunc(ranked, func(scored rules.Scored) bool { return scored.Bidder == form.label(named) })
+		if j > i && areTied(ranked[i], ranked[j]) {
 			ranked[i], ranked[j] = ranked[j], ranked[i]
 		}
 		scored := ranked[i]
@@ -238,7 +239,7 @@ func (k *checker) checkUnchangedSinceScreening() {
 	for i, was := range k.Screened {
 		p := f.Proposals[i]
 		online := slices.ContainsFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return f.rowOf(o) == i })
-		if !p.firm().Same(was.firm()) || !online && (p.Price != was.Price || p.Title != was.Title) {
+		if !p.firm().Same(was.firm()) || (!online && (p.Price != was.Price || p.Title != was.Title)) {
 			k.Block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
 		}
 	}

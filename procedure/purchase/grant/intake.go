@@ -74,7 +74,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Case != "" {
 		return check, nil
 	}
-	if check.Proposed, err = purchase.ProposeContact(ctx, i, who.Actor.Unit, check.Proposed, Kind, purchase.Kind); err != nil {
+	check.Proposed, err = purchase.ProposeContact(ctx, i, who.Actor.Unit, check.Proposed, Kind, purchase.Kind)
+	if err != nil {
 		return procedure.Check{}, err
 	}
 	check.Plan, err = i.buildTimetable(ctx, c, who, now)

@@ -29,7 +29,8 @@ func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case NoticeCall:
-		title, text = "征集公告", "面向社会组织征集社区公益项目，服务"+strings.Join(f.Places, "、")+"。申报截止："+f.Last.Long()+" 24 时。"
+		title = "征集公告"
+		text = "面向社会组织征集社区公益项目，服务" + strings.Join(f.Places, "、") + "。申报截止：" + f.Last.Long() + " 24 时。"
 	case NoticeChange:
 		title, text = "更正公告", "征集公告有更正。申报截止："+f.Last.Long()+" 24 时。"
 	case NoticeList:

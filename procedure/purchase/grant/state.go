@@ -36,7 +36,7 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 		if p.Stage == Review.Name && p.Answer == procedure.Submit {
 			s.Reviews = append(s.Reviews, m)
 		}
-		s.ListVoided = s.ListVoided || p.Stage == Objections.Name && p.Answer == purchase.Hold
+		s.ListVoided = s.ListVoided || (p.Stage == Objections.Name && p.Answer == purchase.Hold)
 	case procedure.Posted:
 		switch {
 		case p.What == NoticeCall && m.Actor.User == "": // an operator may post it again

@@ -12,11 +12,11 @@ type Titles struct {
 }
 
 var titlesByChannel = map[rules.Channel]Titles{
-	rules.Tender:      {"招标文件", "发布招标公告，提供招标文件", "投标截止，开标"},
-	rules.Talks:       {"磋商文件", "发布磋商公告，提供磋商文件", "响应截止，磋商"},
-	rules.Negotiation: {"谈判文件", "邀请供应商，发出谈判文件", "首次响应截止，谈判"},
-	rules.SoleSource:  {"单一来源公示", "公示单一来源采购", "与供应商协商"},
-	rules.BelowLimit:  {"询价通知", "向供应商询价", "报价截止，比选"},
+	rules.Tender:      {Documents: "招标文件", Start: "发布招标公告，提供招标文件", Open: "投标截止，开标"},
+	rules.Talks:       {Documents: "磋商文件", Start: "发布磋商公告，提供磋商文件", Open: "响应截止，磋商"},
+	rules.Negotiation: {Documents: "谈判文件", Start: "邀请供应商，发出谈判文件", Open: "首次响应截止，谈判"},
+	rules.SoleSource:  {Documents: "单一来源公示", Start: "公示单一来源采购", Open: "与供应商协商"},
+	rules.BelowLimit:  {Documents: "询价通知", Start: "向供应商询价", Open: "报价截止，比选"},
 }
 
 // TitlesOf returns the names of the documents and steps of the method c.

@@ -152,7 +152,7 @@ type stepDeadline struct {
 // computeDeadline returns the end of a legal period; ok is false if the step that it counts from has not happened.
 func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	from, known := k.days[l.from]
-	if _, happened := k.days[l.when]; !known || l.when != "" && !happened {
+	if _, happened := k.days[l.when]; !known || (l.when != "" && !happened) {
 		return r, false
 	}
 	f, err := k.pack.Figure(l.figure)

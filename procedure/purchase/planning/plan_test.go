@@ -112,22 +112,22 @@ func TestPeriods(t *testing.T) {
 		what
 		want string
 	}{
-		"资格预审申请文件：5 个工作日": {rules.Tender, "2026-09-24", nil, "prequalification", on, "2026-10-09"},
-		"质疑采购文件：7 个工作日":   {rules.Talks, "2026-09-24", nil, "documents_challenge", on, "2026-10-19"},
-		"首次响应：3 个工作日":     {rules.Negotiation, "2026-09-29", nil, Open, earliest, "2026-10-09"},
-		"修改谈判文件：3 个工作日前":  {rules.Negotiation, "2026-09-24", []string{Open, "2026-10-12"}, "clarify", on, "2026-10-08"},
-		"单一来源公示：5 个工作日":   {rules.SoleSource, "2026-09-24", nil, "notice_objection", on, "2026-10-09"},
-		"公示以后才能协商":        {rules.SoleSource, "2026-09-24", nil, Open, earliest, "2026-10-10"},
-		"补充论证：再 5 个工作日":   {rules.SoleSource, "2026-09-24", []string{Objected, "2026-10-09"}, "argument", on, "2026-10-15"},
-		"补充论证以后才能协商":      {rules.SoleSource, "2026-09-24", []string{Objected, "2026-10-09"}, Open, earliest, "2026-10-16"},
-		"质疑期满以后才能签订":      {rules.Talks, "2026-09-24", []string{Open, "2026-10-12"}, Signed, earliest, "2026-11-05"},
-		"限额以下：询价 3 个工作日":  {rules.BelowLimit, "2026-09-24", nil, Open, earliest, "2026-09-30"},
-		"限额以下：公示 3 个工作日":  {rules.BelowLimit, "2026-09-24", nil, "display", on, "2026-10-10"},
-		"限额以下：公示以后才能签订":   {rules.BelowLimit, "2026-09-24", nil, Signed, earliest, "2026-10-12"},
-		"支付：30 日，遇休息日顺延":  {rules.Talks, "2026-09-24", []string{Accepted, "2027-01-08"}, "payment", on, "2027-02-14"},
-		"合同约定的支付：至多 60 日": {rules.Talks, "2026-09-24", []string{Accepted, "2027-01-08"}, "payment_longest", on, "2027-03-09"},
-		"采购档案：15 年":       {rules.Talks, "2026-09-24", []string{Accepted, "2027-01-08"}, "kept", on, "2042-01-08"},
-		"单一来源的合同也备案":      {rules.SoleSource, "2026-09-24", []string{Signed, "2026-11-20"}, "contract_filing", on, "2026-12-01"},
+		"资格预审申请文件：5 个工作日": {channel: rules.Tender, start: "2026-09-24", key: "prequalification", what: on, want: "2026-10-09"},
+		"质疑采购文件：7 个工作日":   {channel: rules.Talks, start: "2026-09-24", key: "documents_challenge", what: on, want: "2026-10-19"},
+		"首次响应：3 个工作日":     {channel: rules.Negotiation, start: "2026-09-29", key: Open, what: earliest, want: "2026-10-09"},
+		"修改谈判文件：3 个工作日前":  {channel: rules.Negotiation, start: "2026-09-24", chosen: []string{Open, "2026-10-12"}, key: "clarify", what: on, want: "2026-10-08"},
+		"单一来源公示：5 个工作日":   {channel: rules.SoleSource, start: "2026-09-24", key: "notice_objection", what: on, want: "2026-10-09"},
+		"公示以后才能协商":        {channel: rules.SoleSource, start: "2026-09-24", key: Open, what: earliest, want: "2026-10-10"},
+		"补充论证：再 5 个工作日":   {channel: rules.SoleSource, start: "2026-09-24", chosen: []string{Objected, "2026-10-09"}, key: "argument", what: on, want: "2026-10-15"},
+		"补充论证以后才能协商":      {channel: rules.SoleSource, start: "2026-09-24", chosen: []string{Objected, "2026-10-09"}, key: Open, what: earliest, want: "2026-10-16"},
+		"质疑期满以后才能签订":      {channel: rules.Talks, start: "2026-09-24", chosen: []string{Open, "2026-10-12"}, key: Signed, what: earliest, want: "2026-11-05"},
+		"限额以下：询价 3 个工作日":  {channel: rules.BelowLimit, start: "2026-09-24", key: Open, what: earliest, want: "2026-09-30"},
+		"限额以下：公示 3 个工作日":  {channel: rules.BelowLimit, start: "2026-09-24", key: "display", what: on, want: "2026-10-10"},
+		"限额以下：公示以后才能签订":   {channel: rules.BelowLimit, start: "2026-09-24", key: Signed, what: earliest, want: "2026-10-12"},
+		"支付：30 日，遇休息日顺延":  {channel: rules.Talks, start: "2026-09-24", chosen: []string{Accepted, "2027-01-08"}, key: "payment", what: on, want: "2027-02-14"},
+		"合同约定的支付：至多 60 日": {channel: rules.Talks, start: "2026-09-24", chosen: []string{Accepted, "2027-01-08"}, key: "payment_longest", what: on, want: "2027-03-09"},
+		"采购档案：15 年":       {channel: rules.Talks, start: "2026-09-24", chosen: []string{Accepted, "2027-01-08"}, key: "kept", what: on, want: "2042-01-08"},
+		"单一来源的合同也备案":      {channel: rules.SoleSource, start: "2026-09-24", chosen: []string{Signed, "2026-11-20"}, key: "contract_filing", what: on, want: "2026-12-01"},
 	} {
 		p := plan(t, Draft{Channel: r.channel, Start: day(t, r.start), Chosen: days(t, r.chosen...)})
 		require.Equal(t, r.want, read(t, p, r.key, r.what), name)

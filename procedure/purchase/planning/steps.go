@@ -136,7 +136,9 @@ func stepRules(c rules.Channel) []stepRule {
 	}
 	signed := stepRule{key: Signed, title: "签订合同", choosable: true, deadline: legalPeriod{figure: "signing", from: Result, counting: countWithin}, after: []legalPeriod{{figure: "challenge", from: "result_end"}}}
 	if c == rules.BelowLimit {
-		signed.deadline, signed.basis, signed.after = legalPeriod{}, "本平台设定：公示期满后签订", []legalPeriod{{figure: "display", from: Evaluated}}
+		signed.deadline = legalPeriod{}
+		signed.basis = "本平台设定：公示期满后签订"
+		signed.after = []legalPeriod{{figure: "display", from: Evaluated}}
 	}
 	return append(all, signed,
 		stepRule{key: "contract_notice", title: "公告合同", channels: regulatedChannels, deadline: legalPeriod{figure: "contract_notice", from: Signed, counting: countWithin}},

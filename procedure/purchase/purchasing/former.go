@@ -42,5 +42,5 @@ func OrdinalOf(t procedure.Opened) int {
 // c's Text, or its Reference if the answer is later than the entry: an earlier answer may refer to a voided registration
 // under the same number.
 func (c BookRestatement) isQuotedBy(a procedure.TaskAnswer) bool {
-	return len(a.Covers) == 0 && (strings.Contains(a.Note, c.Text) || a.At.After(c.At) && strings.Contains(a.Note, c.Reference))
+	return len(a.Covers) == 0 && (strings.Contains(a.Note, c.Text) || (a.At.After(c.At) && strings.Contains(a.Note, c.Reference)))
 }

@@ -56,7 +56,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
 	from := now
-	if received := form.Received; !received.IsZero() && !received.Before(k.today.AddMonths(-maxLetterAge)) && !received.After(k.today) {
+	received := form.Received
+	if !received.IsZero() && !received.Before(k.today.AddMonths(-maxLetterAge)) && !received.After(k.today) {
 		from = received.Start()
 	}
 	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
@@ -85,7 +86,7 @@ func (i intake) proposeOnlyPurchase(ctx context.Context, who procedure.Filer) (m
 // isResponsible reports whether the filer's office handles letters about a purchase: as the buying street or, for a 投诉, as the
 // district's finance department. merged are the units that the office has taken over.
 func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []string) bool {
-	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || i.definition().Kind == purchase.Complaint && p.District == who.District
+	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || (i.definition().Kind == purchase.Complaint && p.District == who.District)
 }
 
 // checkAgainstPurchase checks that the purchase exists, is open and is the filer's to handle, and that the letter is admissible and
@@ -140,7 +141,8 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who p
 	earlier, err := i.Concerning(ctx, who.Actor.Unit, purchase.Complaint)
 	first, n := k.today.AddMonths(-int(pack.Figures["unfounded_within"].Value)), int64(0)
 	for _, c := range earlier {
-		if old, wrong := Parse(c.Form); wrong == nil && c.State == procedure.Rejected && old.supplier().Same(k.form.supplier()) && old.Received.After(first) {
+		old, wrong := Parse(c.Form)
+		if wrong == nil && c.State == procedure.Rejected && old.supplier().Same(k.form.supplier()) && old.Received.After(first) {
 			n++
 		}
 	}

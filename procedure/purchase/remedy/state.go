@@ -22,7 +22,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 
 func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	left, is := payload.(procedure.Left)
-	if !is || left.Stage != Answer.Name && left.Stage != Dismissal.Name || replyTexts[left.Answer] == "" {
+	if !is || (left.Stage != Answer.Name && left.Stage != Dismissal.Name) || replyTexts[left.Answer] == "" {
 		return nil
 	}
 	s.Ruling = &procedure.StageExit{Moment: m, Left: left}

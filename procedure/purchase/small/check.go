@@ -174,7 +174,8 @@ func (k *checker) checkMaxLength(field, name, text string, most int) {
 
 func (k *checker) checkSupplierName(field, name string) {
 	k.RequireText(field, "供应商的名称", name, 60)
-	if length := utf8.RuneCountInString(strings.TrimSpace(name)); length == 1 || length > 1 && identity.IsPlaceholderName(name) {
+	length := utf8.RuneCountInString(strings.TrimSpace(name))
+	if length == 1 || (length > 1 && identity.IsPlaceholderName(name)) {
 		k.Block("small.supplier", field, "“%.60s”不是供应商的名称，请照发票或者报价单填写", name)
 	}
 }
@@ -237,7 +238,7 @@ func (k *checker) warnOfSimilarItems(own total) {
 	merged := k.Context
 	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
 	t, err := merged.totalOf(k.form, own.own)
-	if err != nil || t.tier.No == own.tier.No && !t.overLimit {
+	if err != nil || (t.tier.No == own.tier.No && !t.overLimit) {
 		return
 	}
 	result := "属于" + t.tier.name()
@@ -251,7 +252,9 @@ func (k *checker) warnOfSimilarItems(own total) {
 // warnOfSameSupplier warns of a likely duplicate, of purchases of one day that together are in a higher tier, and if adding the
 // year's other items from the same supplier would raise the tier or reach the limit.
 func (k *checker) warnOfSameSupplier(own total) {
-	f, fen, dayFen := k.form, own.fen, own.own
+	f := k.form
+	fen := own.fen
+	dayFen := own.own
 	var twice, sameDay, others []string
 	for i, bought := range k.Others.Bought() {
 		c := k.Others[i]

@@ -63,7 +63,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		left := strings.Join(book.Left, "；")
 		s := purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事：%s。%s", left, book.AdviceOnDebt())
 		if closes && (book.SettleBy != f.PayBy || book.SettleStep != f.PayStep) {
-			s.Answer, s.Closes, s.Says = Booked, true, "按合同里的登记，接下来："+left+"。"
+			s.Answer = Booked
+			s.Closes = true
+			s.Says = "按合同里的登记，接下来：" + left + "。"
 		}
 		return s, nil
 	}

@@ -71,7 +71,7 @@ func relate(other purchasing.SmallCase, f Form) relation {
 	}
 	r.sameDay = r.sameSupplier && other.From == f.From
 	r.sameTitle = r.sameDay && identity.SameName(other.Title, f.Title)
-	if other.From.Year != f.From.Year || !r.sameItem && !r.similarItem && !r.sameSupplier {
+	if other.From.Year != f.From.Year || (!r.sameItem && !r.similarItem && !r.sameSupplier) {
 		return relation{}
 	}
 	return r
@@ -107,7 +107,7 @@ func (i intake) separateLater(ctx context.Context, c *Context, now time.Time) er
 		if err != nil {
 			return err
 		}
-		if b.Registered.After(now) || len(started) > 0 && started[0].At.After(now) {
+		if b.Registered.After(now) || (len(started) > 0 && started[0].At.After(now)) {
 			c.Later = append(c.Later, b)
 		}
 	}

@@ -110,10 +110,15 @@ var (
 
 // AdaptPayment returns the stage Performance as it is asked while money is due. It keeps its name, by which clients find the task.
 func (f Facts) AdaptPayment(s procedure.Stage) procedure.Stage {
-	s.Title, s.Does, s.Basis, s.Undated = Payment.Title, "按合同付款，在合同里登记", Payment.Basis, ""
+	s.Title = Payment.Title
+	s.Does = "按合同付款，在合同里登记"
+	s.Basis = Payment.Basis
+	s.Undated = ""
 	switch f.PayStep {
 	case purchasing.StepReview:
-		s.Title, s.Does, s.EscalateTo = "复核预付款", "办理预付款的复核；街道负责人在合同里点「复核合同」，同意以后才能支付", district
+		s.Title = "复核预付款"
+		s.Does = "办理预付款的复核；街道负责人在合同里点「复核合同」，同意以后才能支付"
+		s.EscalateTo = district
 	case purchasing.StepRecover:
 		s.Title, s.Does = "收回款项", "收回多付的款项，在合同里登记退回"
 	}
@@ -160,7 +165,11 @@ func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 
 // overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above the approved one.
 func overrunStage(s procedure.Stage, title, does string, options []procedure.Option) procedure.Stage {
-	s.Name, s.Title, s.Does, s.Segment, s.Options = "overrun_"+s.Name, title, does, "购买和验收", options
+	s.Name = "overrun_" + s.Name
+	s.Title = title
+	s.Does = does
+	s.Segment = "购买和验收"
+	s.Options = options
 	s.Confirms = nil // it approves only the final amount, whose author is recused
 	return s
 }

@@ -101,9 +101,9 @@ func (t Tier) citeSources(pack rules.Pack) string {
 		applies   bool
 		key, name string
 	}{
-		{t.No < 3, "tier2_from", "第二档的起点"}, {t.No > 1, "tier3_from", "第三档的起点"},
-		{true, fmt.Sprintf("tier%d_quotes", t.No), "报价家数"}, {true, fmt.Sprintf("tier%d_approver", t.No), "审批人"},
-		{true, "tier_meeting", "是否上会"}, {true, "tier_display", "是否公示"}, {true, "tier_contract", "是否签合同"},
+		{applies: t.No < 3, key: "tier2_from", name: "第二档的起点"}, {applies: t.No > 1, key: "tier3_from", name: "第三档的起点"},
+		{applies: true, key: fmt.Sprintf("tier%d_quotes", t.No), name: "报价家数"}, {applies: true, key: fmt.Sprintf("tier%d_approver", t.No), name: "审批人"},
+		{applies: true, key: "tier_meeting", name: "是否上会"}, {applies: true, key: "tier_display", name: "是否公示"}, {applies: true, key: "tier_contract", name: "是否签合同"},
 	} {
 		if !figure.applies {
 			continue

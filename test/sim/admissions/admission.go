@@ -39,12 +39,12 @@ var admissionDetours = []struct {
 	answer  procedure.Answer
 	percent int
 }{
-	{"formal-review", procedure.Supplement, 35}, {"formal-review", procedure.Refuse, 5}, {"correction", procedure.Abandon, 12},
-	{"street-hearing", procedure.Object, 25}, {"street-hearing", procedure.AgreeIf, 20},
-	{"community-hearing", procedure.Object, 30}, {"community-hearing", procedure.AgreeIf, 20},
-	{"joint-review", procedure.Return, 20}, {"joint-review", procedure.AgreeIf, 20}, {"joint-review", procedure.Object, 25},
-	{"decision", procedure.Return, 30}, {"decision", procedure.Object, 15}, {"decision", procedure.AgreeIf, 35},
-	{"handover", procedure.Missing, 45}, {"inquiry", procedure.Revoke, 30},
+	{stage: "formal-review", answer: procedure.Supplement, percent: 35}, {stage: "formal-review", answer: procedure.Refuse, percent: 5}, {stage: "correction", answer: procedure.Abandon, percent: 12},
+	{stage: "street-hearing", answer: procedure.Object, percent: 25}, {stage: "street-hearing", answer: procedure.AgreeIf, percent: 20},
+	{stage: "community-hearing", answer: procedure.Object, percent: 30}, {stage: "community-hearing", answer: procedure.AgreeIf, percent: 20},
+	{stage: "joint-review", answer: procedure.Return, percent: 20}, {stage: "joint-review", answer: procedure.AgreeIf, percent: 20}, {stage: "joint-review", answer: procedure.Object, percent: 25},
+	{stage: "decision", answer: procedure.Return, percent: 30}, {stage: "decision", answer: procedure.Object, percent: 15}, {stage: "decision", answer: procedure.AgreeIf, percent: 35},
+	{stage: "handover", answer: procedure.Missing, percent: 45}, {stage: "inquiry", answer: procedure.Revoke, percent: 30},
 }
 
 // admissionPlan holds the rare events of one case. They are drawn when it is filed, and happen in a calm world too. A case that a test
@@ -223,7 +223,7 @@ func (r *admissionRun) answer(t *sim.Turn) {
 // staysSilent skips a task that is never answered, and reports whether it did. Long-term work that has not begun would wait for good,
 // and so would the payment of an emergency.
 func (r *admissionRun) staysSilent(t *sim.Turn) bool {
-	ends := !admissionFormOf(r.Case).End.IsZero() || r.Case.Case.State == procedure.Executing && r.mergeAt == ""
+	ends := !admissionFormOf(r.Case).End.IsZero() || (r.Case.Case.State == procedure.Executing && r.mergeAt == "")
 	if r.silent == "" && t.Task.Stage == r.silentAt && ends && !admissionFormOf(r.Case).Urgent {
 		r.silent = t.Task.ID
 	}

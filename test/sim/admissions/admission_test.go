@@ -228,12 +228,12 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			fault  sim.PlantedFault
 			rules  []string
 		}{
-			{probe, sim.PlantedFault{On: "/check", From: `"ok":false`, To: `"ok":true`}, []string{"admission.filing"}},
-			{probe, sim.PlantedFault{On: "/check", From: `"due_day":"\d+`, To: `"due_day":"2025`}, []string{"admission.timetable"}},
-			{missDeadline, sim.PlantedFault{On: "/deliveries", From: `"user":"`, To: `"user":"other-`}, []string{"message.extra", "message.missing"}},
-			{missDeadline, sim.PlantedFault{On: "/deliveries", From: `(\{[^{}]*"kind":"early"[^{}]*\})`, To: `$1,$1`}, []string{"message.repeated"}},
-			{missDeadline, sim.PlantedFault{On: "GET /cases/", From: `("escalate_to":\{"role":")[\w.]+`, To: `${1}`}, []string{"admission.overdue"}},
-			{decide, sim.PlantedFault{On: "GET /tasks/", From: `("answer":"agree_if"[^{}]*"allowed":)true`, To: `${1}false`}, []string{"admission.expired"}},
+			{script: probe, fault: sim.PlantedFault{On: "/check", From: `"ok":false`, To: `"ok":true`}, rules: []string{"admission.filing"}},
+			{script: probe, fault: sim.PlantedFault{On: "/check", From: `"due_day":"\d+`, To: `"due_day":"2025`}, rules: []string{"admission.timetable"}},
+			{script: missDeadline, fault: sim.PlantedFault{On: "/deliveries", From: `"user":"`, To: `"user":"other-`}, rules: []string{"message.extra", "message.missing"}},
+			{script: missDeadline, fault: sim.PlantedFault{On: "/deliveries", From: `(\{[^{}]*"kind":"early"[^{}]*\})`, To: `$1,$1`}, rules: []string{"message.repeated"}},
+			{script: missDeadline, fault: sim.PlantedFault{On: "GET /cases/", From: `("escalate_to":\{"role":")[\w.]+`, To: `${1}`}, rules: []string{"admission.overdue"}},
+			{script: decide, fault: sim.PlantedFault{On: "GET /tasks/", From: `("answer":"agree_if"[^{}]*"allowed":)true`, To: `${1}false`}, rules: []string{"admission.expired"}},
 		} {
 			require.Subset(t, sim.ViolationsWithFault(&sim.Case{W: w}, tc.fault, tc.script), tc.rules)
 		}

@@ -34,7 +34,7 @@ func (f admissionForm) periodDays(n int) (first, last calendar.Date) {
 // periodEnd returns the last day of a period. Where the meeting has chosen, it includes a short remainder.
 func (f admissionForm) periodEnd(n int) calendar.Date {
 	last := sim.AddCivilMonths(f.Start, n).AddDays(-1)
-	if f.expiredOn(last) || n > 0 && f.Reports != "" && f.expiredOn(last.AddDays(admissionRemainderDays+1)) {
+	if f.expiredOn(last) || (n > 0 && f.Reports != "" && f.expiredOn(last.AddDays(admissionRemainderDays+1))) {
 		return f.End
 	}
 	return last
@@ -147,7 +147,7 @@ func (a *admissionAudit) expectReport(unit string) {
 	}
 	merged := slices.ContainsFunc(a.form.Communities, func(code string) bool { return code != unit && a.C.W.Successor(code) == unit })
 	switch some, all := a.paid(unit); {
-	case all && (!merged || a.OpenRound("progress") == nil && a.allPaid()):
+	case all && (!merged || (a.OpenRound("progress") == nil && a.allPaid())):
 		a.Next = append(a.Next, "progress")
 		a.mustReport = append(a.mustReport, unit)
 	case some:
@@ -218,7 +218,8 @@ func (a *admissionAudit) checkResult() {
 			continue
 		}
 		seat := a.C.Seat(t.ID)
-		if received, isOwed := a.received[seat.Unit]; isOwed && strings.Contains(a.C.Case.Result, seat.UnitName) == received {
+		received, isOwed := a.received[seat.Unit]
+		if isOwed && strings.Contains(a.C.Case.Result, seat.UnitName) == received {
 			a.Failf("outcome", "%s has its money: %t; the result is %s", seat.UnitName, a.received[seat.Unit], a.C.Case.Result)
 		}
 	}

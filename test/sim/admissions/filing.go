@@ -123,7 +123,8 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 	if check.OK && !maps.Equal(want, got) {
 		w.Failf("admission.timetable", "", "an application of %s is shown the days %v, not %v", today, got, want)
 	}
-	if total := int64(form["fen"].(int) * len(form["communities"].([]string))); check.OK && (check.Money == nil || check.Money.TotalFen != total) {
+	total := int64(form["fen"].(int) * len(form["communities"].([]string)))
+	if check.OK && (check.Money == nil || check.Money.TotalFen != total) {
 		w.Failf("admission.timetable", "", "the money of all communities is %+v, not %d", check.Money, total)
 	}
 }

@@ -163,7 +163,7 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 	case procedure.ClockStarted, procedure.ClockResumed:
 		delete(a.pausedBy, p.Clock)
 	case procedure.TaskAnswered:
-		a.corrected = a.corrected || p.Amends != nil && !p.Amends.Clerical
+		a.corrected = a.corrected || (p.Amends != nil && !p.Amends.Clerical)
 		if s := a.Seats[p.Task]; s.Round.Stage == "decision" && s.Added == "" {
 			a.decidedAt = e.At
 		}

@@ -179,7 +179,7 @@ func driveRevision(plan sim.DelayPlan, c *sim.Case) sim.Driver {
 			delays.Check()
 			published := len(sim.EventsOf[procedure.Published](c, procedure.ListPublished)) > 0
 			last := sim.LastStageAnswers(c)
-			if published != (c.Case.State == procedure.Completed) || published && last["decision"] != procedure.Agree {
+			if published != (c.Case.State == procedure.Completed) || (published && last["decision"] != procedure.Agree) {
 				c.Failf("revision.unapproved", "published: %t, in the state %s after the answers %v", published, c.Case.State, last)
 			}
 			if published {
@@ -197,8 +197,8 @@ func checkRevisedList(c *sim.Case, before []procedure.ListItem) {
 		return slices.ContainsFunc(list, func(i procedure.ListItem) bool { return (no == "" || i.No == no) && (title == "" || i.Title == title) })
 	}
 	for _, change := range form.Changes {
-		gone := change.Op == "remove" || change.Op == "change" && !has(before, change.Item.No, "")
-		if gone && has(now, change.Item.No, "") || !gone && !has(now, change.Item.No, change.Item.Title) {
+		gone := change.Op == "remove" || (change.Op == "change" && !has(before, change.Item.No, ""))
+		if (gone && has(now, change.Item.No, "")) || (!gone && !has(now, change.Item.No, change.Item.Title)) {
 			c.Failf("revision.ignored", "the list does not show: %s %s", change.Op, change.Item.Title)
 		}
 	}

@@ -39,7 +39,7 @@ func (d *definitionCase) actAsApplicant(resident *sim.Client, code string, seen 
 	}
 	form := maps.Clone(d.Form())
 	texts := slices.DeleteFunc(slices.Clone(c.Fields), func(f flow.Field) bool {
-		return form[f.Name] == nil || f.Type != procedure.FieldText && f.Type != procedure.FieldLong && f.Type != procedure.FieldPhone
+		return form[f.Name] == nil || (f.Type != procedure.FieldText && f.Type != procedure.FieldLong && f.Type != procedure.FieldPhone)
 	})
 	if len(texts) > 0 {
 		f := sim.Pick(w, texts)

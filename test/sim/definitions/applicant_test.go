@@ -60,8 +60,11 @@ order:
 
 func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		v, community, resident := sim.PublishFile(t, w, correctableAllowance), w.Communities[0].Code, w.Stranger("resident")
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		v := sim.PublishFile(t, w, correctableAllowance)
+		community := w.Communities[0].Code
+		resident := w.Stranger("resident")
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		form := sim.Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": "11010519491231002X"}
 		with := func(changes sim.Object) sim.Object { return sampleform.Override(form, changes) }
 		follow := func(code string) residents.Followed { return FollowCode(resident, code) }

@@ -21,7 +21,8 @@ func passDisplay(w *sim.World) { w.Advance(w.Now().AddDate(0, 0, 20)) }
 func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := publishBound(w, "allowance"), w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		card := identity.NewCard("990101", w.Today().AddMonths(-84*12-3), 1)
 		c := sim.MustFile(director, kind, sim.Object{"elder": "丁一", "community": community, "card": card, "phone": "13900000000", "account": "示例银行 1",
 			"papers": []string{director.Attach()}})

@@ -12,7 +12,8 @@ import (
 func TestAReturnedApplicationShowsWhatWasChangedAndWhy(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v, community := sim.PublishFile(t, w, correctableAllowance), w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		c := sim.MustFile(director, v.Kind, sim.Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": "11010519491231002X"})
 		stage := c.OpenTasks()[0].Stage
 		first := sim.TaskAs(c, office, stage)
@@ -34,7 +35,8 @@ func TestAChangeOfAPrivateFieldIsShownOnlyToItsReaders(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		const first, second = "11010519491231002X", "440524188001010014"
 		v, community := sim.PublishFile(t, w, correctableAllowance), w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		c := sim.MustFile(director, v.Kind, sim.Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": first})
 		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "supplement", "opinion": "请核对。", "form": c.Form()}).Must()
 		form := sim.WholeForm(c, sim.Object{"who": "王方", "card": second})

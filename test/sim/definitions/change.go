@@ -32,7 +32,8 @@ func (d *definitionCase) startChange() {
 			if !slices.ContainsFunc(page.Actions, isOffered) {
 				continue
 			}
-			if r := d.Act(by, sim.Object{"action": procedure.ActAmend, "stage": l.Name}); !r.OK() && !r.Says("amend.open") {
+			r := d.Act(by, sim.Object{"action": procedure.ActAmend, "stage": l.Name})
+			if !r.OK() && !r.Says("amend.open") {
 				d.Failf("refused.amend", "%s is offered: %s", l.Ask.Title, r)
 			}
 			return

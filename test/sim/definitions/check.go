@@ -36,7 +36,7 @@ func holds(d *flow.Definition, tests []flow.Test, form sim.Object, answers map[s
 		case t.Share != nil:
 			whole, known := form[t.Share.Of].(float64)
 			surplus := int64(n)*t.Share.Den - int64(whole)*t.Share.Num
-			met = numeric && known && whole > 0 && (surplus > 0 || surplus == 0 && !t.Share.Strict)
+			met = numeric && known && whole > 0 && (surplus > 0 || (surplus == 0 && !t.Share.Strict))
 		case f.Type == procedure.FieldYes:
 			met = form[t.Of] == true
 		default:
@@ -102,7 +102,7 @@ func (d *definitionCase) check() {
 	d.checkComputed()
 	d.checkChanges()
 	state := d.Case.Case.State
-	if state != procedure.Completed && state != procedure.Rejected || d.Case.Case.JoinedTo != "" {
+	if (state != procedure.Completed && state != procedure.Rejected) || d.Case.Case.JoinedTo != "" {
 		return
 	}
 	a := d.audit()
@@ -163,7 +163,8 @@ func (d *definitionCase) audit() *audit {
 			d.Decode(e.Fields, &next)
 			isUpdate := d.def.Stage(p.Stage) != nil && len(d.def.Stage(p.Stage).Updates) > 0
 			for _, f := range d.def.Form {
-				if was, is := form[f.Name], next[f.Name]; !isUpdate && !reflect.DeepEqual(was, is) && (f.Type != procedure.FieldYes || was == true || is == true) {
+				was, is := form[f.Name], next[f.Name]
+				if !isUpdate && !reflect.DeepEqual(was, is) && (f.Type != procedure.FieldYes || was == true || is == true) {
 					a.changed[f.Name] = e.Seq
 				}
 			}
@@ -212,7 +213,9 @@ func (a *audit) last(line string) (last exit) {
 
 // holdsAt evaluates conditions on the final application, with what the stages had said and filled in by some event.
 func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
-	answers, form, final := map[string]string{}, sim.Object{dayOfFiling: calendar.DateOf(a.Case.Case.StartedAt).String()}, a.Form()
+	answers := map[string]string{}
+	form := sim.Object{dayOfFiling: calendar.DateOf(a.Case.Case.StartedAt).String()}
+	final := a.Form()
 	answers[flow.CaseFiler] = a.testedPostOfFiler()
 	for _, e := range a.exits {
 		if e.seq <= seq {
@@ -267,7 +270,7 @@ func (a *audit) walk(stack []position, p progress) *fault {
 	stack = slices.Clone(stack)
 	top := &stack[len(stack)-1]
 	a.steps++
-	if a.steps > maxAuditSteps || len(stack) == 1 && top.at >= len(top.list) {
+	if a.steps > maxAuditSteps || (len(stack) == 1 && top.at >= len(top.list)) {
 		return &fault{"definition.way", "the last answers lead to no end"}
 	}
 	if top.at >= len(top.list) {
@@ -338,7 +341,8 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	e := a.last(l.Name)
 	// A stage that can answer «back» serves several others: its last answer may have been to another of them.
 	if l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(o flow.Answer) bool { return o.Then == flow.Back }) {
-		if next := slices.IndexFunc(a.exits, func(o exit) bool { return o.line == l.Name && o.seq > p.seq }); next >= 0 {
+		next := slices.IndexFunc(a.exits, func(o exit) bool { return o.line == l.Name && o.seq > p.seq })
+		if next >= 0 {
 			e = a.exits[next]
 		}
 	}
@@ -360,7 +364,8 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	agree, answer, to := l.Ask.Answer(procedure.Agree), l.Ask.Answer(procedure.Answer(e.answer)), e.target
 	switch {
 	case e.answer == string(procedure.Silent):
-		if to = l.Ask.Silence; agree != nil && l.Ask.Sign != procedure.Collect && !l.Ask.Coauthor && to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
+		to = l.Ask.Silence
+		if agree != nil && l.Ask.Sign != procedure.Collect && !l.Ask.Coauthor && to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
 			p.silent, p.consent = l.Name, a.nextStage(jump(stack, agree.Then), p.seq)
 		}
 		return a.walk(jump(stack, to), p)
@@ -398,7 +403,8 @@ func (a *audit) repeated(stack []position, l flow.Line, body []flow.Line, p prog
 	for _, e := range a.exits {
 		if s := inner.Stage(e.line); s != nil {
 			p.seq = max(p.seq, e.seq)
-			if answer := s.Answer(procedure.Answer(e.answer)); answer != nil && answer.Then != "" && inner.Line(answer.Then) == nil {
+			answer := s.Answer(procedure.Answer(e.answer))
+			if answer != nil && answer.Then != "" && inner.Line(answer.Then) == nil {
 				left = append(left, answer.Then)
 			}
 		}

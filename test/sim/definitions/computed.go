@@ -131,7 +131,7 @@ func (f formFiller) compute(field flow.Field, form sim.Object) (lawful bool) {
 	form[field.Name] = value
 	n, numeric := value.(float64)
 	bound, bounded := form[field.Within].(float64)
-	return !numeric || n >= float64(field.Least) && n <= float64(f.schema.Properties[field.Name].Maximum) && (!bounded || n <= bound)
+	return !numeric || (n >= float64(field.Least) && n <= float64(f.schema.Properties[field.Name].Maximum) && (!bounded || n <= bound))
 }
 
 // maxFillings is how often a form is filled in anew because a computed field is out of its bounds.
@@ -266,13 +266,14 @@ func (d *definitionCase) checkComputed() {
 	form[dayOfFiling] = calendar.DateOf(d.Case.Case.StartedAt).String()
 	hidden := func(name string) bool { return form[name] == nil && len(d.def.Field(name).Only) > 0 }
 	for _, f := range d.def.Form {
-		if f.Computed == nil || form[f.Name] == nil && (f.At != "" || !holds(d.def, f.When, form, nil)) {
+		if f.Computed == nil || (form[f.Name] == nil && (f.At != "" || !holds(d.def, f.When, form, nil))) {
 			continue
 		}
 		if f.Computed.Op == flow.OpAge && isUpdated(d.def, f) { // it counts to the day of its last update
 			continue
 		}
-		if want, _ := computedValue(d.def, f, form); want != form[f.Name] && !hidden(f.Name) && !slices.ContainsFunc(sourcesOf(f), hidden) {
+		want, _ := computedValue(d.def, f, form)
+		if want != form[f.Name] && !hidden(f.Name) && !slices.ContainsFunc(sourcesOf(f), hidden) {
 			if d.followsDueStandard(f.Name, form) {
 				continue
 			}

@@ -21,7 +21,7 @@ func TestAPrivateValueOfAClosedCaseIsCorrectedInSecretUntilItIsErased(t *testing
 		text := strings.NewReplacer(end, enter+end, "form:\n", "form:\n  - {name: matter, title: 事由, type: text}\n").Replace(reliefWithPapers)
 		kind := sim.PublishFile(t, w, text).Kind
 		home := w.Communities[0]
-		r := relief{w, kind, sim.AppointOnly(w, home.Code, procedure.CommunityDirector), sim.AppointOnly(w, home.Parent, procedure.StreetOffice), sim.AppointOnly(w, home.Parent, procedure.StreetHead)}
+		r := relief{World: w, kind: kind, director: sim.AppointOnly(w, home.Code, procedure.CommunityDirector), office: sim.AppointOnly(w, home.Parent, procedure.StreetOffice), head: sim.AppointOnly(w, home.Parent, procedure.StreetHead)}
 		c := sim.MustFile(r.director, kind, sampleform.Override(r.form(r.director.Attach()), sim.Object{"matter": "住院救助"}))
 		r.answer(r.office, procedure.Agree, sim.WholeForm(c, sim.Object{})).Must()
 		r.answer(r.head, procedure.Agree, nil).Must()

@@ -173,7 +173,8 @@ order:
 
 func TestStandingAnswersOutlastACheckpointAndAMigration(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		director, v := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector), sim.PublishFile(t, w, grantFile)
+		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
+		v := sim.PublishFile(t, w, grantFile)
 		c := sim.MustFile(director, v.Kind, sim.Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
 		sim.AgreeAt(c, "check", "vet")
 		w.Engine.RunLength = 1

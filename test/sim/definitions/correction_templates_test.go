@@ -55,7 +55,8 @@ order:
 func TestEveryPostThatHasLeftAFieldEmptyMayFillItIn(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		community := w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		c := sim.MustFile(director, sim.PublishFile(t, w, formCompletedByOffice).Kind, sim.Object{"matter": "修屋顶", "place": "东区"})
 		sim.SendAnswer(c, "complete", procedure.Agree, sim.Reply{Form: sim.Object{"matter": "修屋顶", "place": "东区 3 号楼"}}).Must()
 		sim.AgreeAt(c, "vet")

@@ -117,7 +117,8 @@ func TestAUnitCorrectsItsOwnRowAndTheTotalFollows(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v, a, b := sim.PublishFile(t, w, lanesFile), w.Communities[0].Code, w.Communities[1].Code
 		office := sim.AppointOnly(w, w.StreetOf(a), procedure.StreetOffice)
-		first, second := sim.AppointOnly(w, a, procedure.CommunityDirector), sim.AppointOnly(w, b, procedure.CommunityDirector)
+		first := sim.AppointOnly(w, a, procedure.CommunityDirector)
+		second := sim.AppointOnly(w, b, procedure.CommunityDirector)
 		c := sim.MustFile(office, v.Kind, sim.Object{"matter": "3 号楼", "price": 100, "places": []string{a}})
 		done := func(stage string, form sim.Object) { sim.SendAnswer(c, stage, "done", sim.Reply{Form: form}).Must() }
 		done("plan", sim.Object{"gap": 5})
@@ -179,7 +180,8 @@ order:
 
 func TestAValueIsFinalOnceALinkedCaseHasTakenIt(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		v, community := sim.PublishFile(t, w, strings.Replace(LiftByVote, "public: true\n", "", 1)), w.Communities[0].Code
+		v := sim.PublishFile(t, w, strings.Replace(LiftByVote, "public: true\n", "", 1))
+		community := w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		c := sim.MustFile(director, v.Kind, sim.Object{"matter": "3 号楼", "community": community})
 		sim.SendAnswer(c, "review", "done", sim.Reply{}).Must()
@@ -201,7 +203,8 @@ order:
   - end: {state: completed, text: 已办结}
 `)
 		community := w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		c := FileOnline(w, sim.PublishFile(t, w, file).Kind, sim.Object{"matter": "乱收费", "community": community})
 		require.True(t, director.Get("/cases/"+c.Number).OK())
 		sim.Correct(c, office, sim.Object{"about": true}).Must()

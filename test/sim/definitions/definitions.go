@@ -155,7 +155,7 @@ func (d *definitionCase) judges(stage string) bool {
 	}
 	to := d.def.Line(s.Answer(procedure.Object).Then)
 	sole := len(d.def.Starts) == 1 && s.Who.Role.Level() != procedure.Community
-	return !slices.Contains(d.def.Starts, s.Who.Role) || sole && to != nil && to.End != nil
+	return !slices.Contains(d.def.Starts, s.Who.Role) || (sole && to != nil && to.End != nil)
 }
 
 // step lets the resident answer his call back, and the administrator retire or restore a procedure that the case will open.
@@ -196,7 +196,7 @@ func (d *definitionCase) answer(t *sim.Turn) {
 	d.replyToObjections(t)
 	d.resend(t)
 	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool {
-		return !o.Allowed || o.Needs.Join && len(d.duplicates(t)) == 0
+		return !o.Allowed || (o.Needs.Join && len(d.duplicates(t)) == 0)
 	})
 	d.fileLinked(t)
 	if s == nil || len(offers) == 0 {
@@ -265,7 +265,7 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 		if a := s.Answer(o.Answer); a != nil && d.def.Line(a.Then) != nil && d.def.Line(a.Then).Ask == nil {
 			percent = 20 // it ends the case, at once or after a notice
 		}
-		if counted && seen == 0 && w.Chance(percent) || w.Upset(percent/4) {
+		if (counted && seen == 0 && w.Chance(percent)) || w.Upset(percent/4) {
 			return o
 		}
 	}

@@ -65,7 +65,8 @@ func TestAllStaffClaimExpensesAndNobodySignsHisOwn(t *testing.T) {
 		ofCommunity, ofStreet := publishBound(w, "expenses"), publishBound(w, "claim")
 		community := w.Communities[0].Code
 		street := w.StreetOf(community)
-		head, office := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, street, procedure.StreetOffice)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		office := sim.AppointOnly(w, street, procedure.StreetOffice)
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		secretary := sim.AppointOnly(w, community, procedure.PartySecretary)
 		claim := func(kind procedure.Kind, filer *sim.Actor, approvers ...*sim.Actor) *sim.Case {
@@ -122,8 +123,10 @@ func TestAStreetTakesReportsWithoutTheHotline(t *testing.T) {
 		v, community := w.PublishTemplate("report"), w.Communities[0].Code
 		require.NotContains(t, string(v.Definition.Text()), "district")
 		street := w.StreetOf(community)
-		head, office := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, street, procedure.StreetOffice)
-		worker, director := sim.AppointOnly(w, community, procedure.GridWorker), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		office := sim.AppointOnly(w, street, procedure.StreetOffice)
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼", "phone": "13800000000"}
 		c := sim.MustFile(office, v.Kind, form)
 		say := func(by *sim.Actor, answer procedure.Answer) { sim.Say(by, c.OpenTasks()[0].ID, answer).Must() }

@@ -49,7 +49,7 @@ func (f formFiller) position(stage string) int {
 }
 
 func (f formFiller) writes(field flow.Field, stage string) bool {
-	return field.At == stage || field.At == "" && f.def.Stage(stage).Corrects || stage != "" && slices.Contains(f.def.Stage(stage).Updates, field.Name)
+	return field.At == stage || (field.At == "" && f.def.Stage(stage).Corrects) || (stage != "" && slices.Contains(f.def.Stage(stage).Updates, field.Name))
 }
 
 // fillOnce is one attempt of fill, which a computed field may fail. An applicant who corrects often changes what conditions read.
@@ -108,7 +108,8 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 	case field.Level != "":
 		return sim.Pick(w, w.UnitsAt(field.Level))
 	case field.Happened != "":
-		if critical, found := f.criticalDay(field, form); found && field.Happened == flow.ByToday && !critical.After(f.filed) {
+		critical, found := f.criticalDay(field, form)
+		if found && field.Happened == flow.ByToday && !critical.After(f.filed) {
 			return critical.String()
 		}
 		if field.At == "" {

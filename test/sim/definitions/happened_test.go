@@ -42,7 +42,8 @@ order:
 func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v, community := sim.PublishFile(t, w, advanceAndMeeting), w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		file := func(earlier int, answer string) *sim.Case {
 			c := sim.MustFile(director, v.Kind, sim.Object{"card": "11010519491231002X"})
 			require.EqualValues(t, earlier, c.Form()["earlier"])

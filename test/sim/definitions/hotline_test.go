@@ -27,7 +27,8 @@ func fileOrder(w *sim.World, kind procedure.Kind, more sim.Object) *sim.Case {
 func TestAHotlineLeavesTopicAndCommunityToTheDispatcher(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
-		worker, dispatcher := sim.AppointOnly(w, community, procedure.GridWorker), sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		dispatcher := sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		sort := func(c *sim.Case, form sim.Object) *sim.Response {
 			return sim.Act(dispatcher, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "sort", "form": form})
 		}
@@ -57,7 +58,8 @@ func TestAHotlineLeavesTopicAndCommunityToTheDispatcher(t *testing.T) {
 func TestAHotlineUrgesAndAddsToItsOwnOrders(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
-		worker, known := sim.AppointOnly(w, community, procedure.GridWorker), sim.Object{"topic": "其他", "community": community}
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		known := sim.Object{"topic": "其他", "community": community}
 		c := fileOrder(w, kind, known)
 		send := func(body sim.Object) *sim.Response {
 			r := connectHotline(w, kind).Post("/cases/"+c.Number+"/actions", body)

@@ -119,7 +119,8 @@ func (d *definitionCase) checkLanes() {
 			others := func(form sim.Object) []sim.Object {
 				return slices.DeleteFunc(rowsOf(form, f), func(row sim.Object) bool { return !beside && (f.At != e.Value.Stage || sameSet(row, set)) })
 			}
-			if was, is := others(before), others(after); len(was)+len(is) > 0 && !reflect.DeepEqual(was, is) || beside && !reflect.DeepEqual(before[f.Name], after[f.Name]) {
+			was, is := others(before), others(after)
+			if (len(was)+len(is) > 0 && !reflect.DeepEqual(was, is)) || (beside && !reflect.DeepEqual(before[f.Name], after[f.Name])) {
 				d.Failf("definition.lanes", "%s has changed %s of somebody else", strings.TrimSpace(e.Value.Stage+" "+set.Unit+" "+set.Period), f.Name)
 			}
 		}

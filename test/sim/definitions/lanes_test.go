@@ -61,8 +61,12 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v, a, b := sim.PublishFile(t, w, lanesFile), w.Communities[0].Code, w.Communities[1].Code
 		street := w.StreetOf(a)
-		office, counsel, party := sim.AppointOnly(w, street, procedure.StreetOffice), sim.AppointOnly(w, street, procedure.StreetCounsel), sim.AppointOnly(w, street, procedure.StreetParty)
-		head, first, second := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, a, procedure.CommunityDirector), sim.AppointOnly(w, b, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, street, procedure.StreetOffice)
+		counsel := sim.AppointOnly(w, street, procedure.StreetCounsel)
+		party := sim.AppointOnly(w, street, procedure.StreetParty)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		first := sim.AppointOnly(w, a, procedure.CommunityDirector)
+		second := sim.AppointOnly(w, b, procedure.CommunityDirector)
 		filed := sim.Object{"matter": "3 号楼", "price": 100, "places": []string{a, b}}
 		c := sim.MustFile(office, v.Kind, filed)
 		task := func(stage, unit string) string {

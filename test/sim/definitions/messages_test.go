@@ -14,7 +14,8 @@ import (
 func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		community := w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		counsel := sim.AppointOnly(w, office.Unit, procedure.StreetCounsel)
 		confined := strings.NewReplacer("format: 2", "format: 6\nconfined: true", "label: 同意}", "label: 同意, means: consent}",
 			"label: 已发放", "label: 已发放, means: done").Replace(grantFile)

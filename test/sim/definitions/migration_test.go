@@ -17,8 +17,10 @@ import (
 // More cases move than one request takes, and then fill in a private field that their first version lacked.
 func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		v, community := sim.PublishFile(t, w, stepsHead+stepsReview+"  - end: {state: completed, text: 已办结}\n"), w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		v := sim.PublishFile(t, w, stepsHead+stepsReview+"  - end: {state: completed, text: 已办结}\n")
+		community := w.Communities[0].Code
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		for range 21 {
 			director.Post("/cases", sim.Object{"kind": v.Kind, "form": sim.Object{"matter": "修灯", "community": community}, "files": []string{}}).Must()
 		}
@@ -42,7 +44,10 @@ func TestRunningCasesMigrate(t *testing.T) {
 	t.Parallel()
 	head := func(d *flow.Definition) flow.Line {
 		s := *d.Stage("review")
-		s.Title, s.Back, s.Who.Role, s.Answers = "主任审批", nil, procedure.StreetHead, []flow.Answer{{Answer: procedure.Agree, Label: "同意"}}
+		s.Title = "主任审批"
+		s.Back = nil
+		s.Who.Role = procedure.StreetHead
+		s.Answers = []flow.Answer{{Answer: procedure.Agree, Label: "同意"}}
 		return flow.Line{Name: "head", Ask: &s}
 	}
 	at := func(d *flow.Definition) int {

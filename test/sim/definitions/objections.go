@@ -40,7 +40,8 @@ func (d *definitionCase) oppose() {
 	}
 	n, neighbour := shown[len(shown)-1], w.Stranger("neighbour")
 	by, path, body := neighbour, "/public/notices/"+n.ID+"/objections", sim.Object{"text": objectionText, "who": "邻居"}
-	if clerks := w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole); len(clerks) > 0 && w.Chance(40) && clerks[0].Get("/cases/"+d.Number).OK() {
+	clerks := w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole)
+	if len(clerks) > 0 && w.Chance(40) && clerks[0].Get("/cases/"+d.Number).OK() {
 		by, path, body["notice"] = clerks[0].Client, "/cases/"+d.Number+"/objections", n.ID
 	}
 	before := w.Today().String()

@@ -29,7 +29,9 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v, community := sim.PublishFile(t, w, allowanceOnDisplay), w.Communities[0].Code
 		street := w.StreetOf(community)
-		clerk, office, head := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, street, procedure.StreetOffice), sim.AppointOnly(w, street, procedure.StreetHead)
+		clerk := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, street, procedure.StreetOffice)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
 		c := FileOnline(w, v.Kind, sim.Object{"matter": "王某低保", "community": community})
 		neighbour := w.Stranger("neighbour")
 		sim.Say(office, c.OpenTasks()[0].ID, "done").Must()

@@ -19,7 +19,8 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := publishBound(w, "allowance"), w.Communities[0].Code
 		street, civil := w.StreetOf(community), record.Placement{Office: "民政科"}
-		head, director := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		clerk, colleague := appointMember(w, street), w.Appoint(street, procedure.StreetOffice)
 		w.Place(clerk, civil).Must()
 		require.Contains(t, string(w.Admin.Get("/definitions").Body), string(civilOffice), "the editor offers it")

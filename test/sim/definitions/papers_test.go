@@ -62,8 +62,8 @@ type relief struct {
 func newRelief(t *testing.T, w *sim.World) relief {
 	t.Helper()
 	home := w.Communities[0]
-	return relief{w, sim.PublishFile(t, w, reliefWithPapers).Kind, sim.AppointOnly(w, home.Code, procedure.CommunityDirector),
-		sim.AppointOnly(w, home.Parent, procedure.StreetOffice), sim.AppointOnly(w, home.Parent, procedure.StreetHead)}
+	return relief{World: w, kind: sim.PublishFile(t, w, reliefWithPapers).Kind, director: sim.AppointOnly(w, home.Code, procedure.CommunityDirector),
+		office: sim.AppointOnly(w, home.Parent, procedure.StreetOffice), head: sim.AppointOnly(w, home.Parent, procedure.StreetHead)}
 }
 
 func (r relief) form(hukou ...any) sim.Object {

@@ -215,7 +215,8 @@ func TestAStreetsAdministratorDesignsForThatStreet(t *testing.T) {
 			}
 			return false
 		}
-		office, stranger := sim.AppointOnly(w, here, procedure.StreetOffice), sim.AppointOnly(w, there, procedure.StreetOffice)
+		office := sim.AppointOnly(w, here, procedure.StreetOffice)
+		stranger := sim.AppointOnly(w, there, procedure.StreetOffice)
 		require.Equal(t, []bool{true, false}, []bool{isOffered(office), isOffered(stranger)})
 		_, r := w.File(stranger, v.Kind, sim.Object{"subject": "噪声"})
 		require.True(t, r.Says("procedure.not_found"))

@@ -17,7 +17,9 @@ func TestALeaveReachesTheFilersOwnLeader(t *testing.T) {
 		const secretaryRole procedure.Role = "own.street.党工委书记"
 		w.Admin.Post("/post-types", sim.Object{"title": "党工委书记", "level": "street"}).Must()
 		secretary, head := w.Appoint(street, secretaryRole), sim.AppointOnly(w, street, procedure.StreetHead)
-		clerk, chief, deputy := w.Appoint(street, procedure.StreetParty), w.Appoint(street, procedure.StreetParty), appointMember(w, street)
+		clerk := w.Appoint(street, procedure.StreetParty)
+		chief := w.Appoint(street, procedure.StreetParty)
+		deputy := appointMember(w, street)
 		w.Place(clerk, record.Placement{Office: "党建办"}).Must()
 		w.Place(chief, record.Placement{Office: "党建办", HeadsOffice: true, Superior: deputy.User}).Must()
 

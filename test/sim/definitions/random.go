@@ -122,11 +122,14 @@ func (a *author) lines() []flow.Line {
 		l.Side = []flow.Lane{{Do: []flow.Line{a.approval(false)}}, {Do: []flow.Line{a.approval(false)}}}
 	case n == 4:
 		inner := a.approval(false)
-		inner.When, inner.Ask.Who, inner.Ask.Sign = nil, flow.Who{Role: procedure.Witness, At: flow.Unit}, procedure.Single
+		inner.When = nil
+		inner.Ask.Who = flow.Who{Role: procedure.Witness, At: flow.Unit}
+		inner.Ask.Sign = procedure.Single
 		l.Each = &flow.Each{Of: "places", Do: []flow.Line{inner}}
 	case n == 5: // a jump past an approval
 		l.When = a.condition(100)
-		passed, after := a.approval(true), flow.Line{Name: a.name("line"), Wait: &flow.Wait{Title: "等候", For: new(a.period()), Basis: ownBasis}}
+		passed := a.approval(true)
+		after := flow.Line{Name: a.name("line"), Wait: &flow.Wait{Title: "等候", For: new(a.period()), Basis: ownBasis}}
 		l.Go = after.Name
 		return []flow.Line{l, passed, after}
 	case n == 6:

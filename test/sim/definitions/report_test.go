@@ -15,7 +15,8 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v := w.PublishTemplate("report")
 		community, resident := w.Communities[0].Code, w.Stranger("resident")
-		worker, hotline := sim.AppointOnly(w, community, procedure.GridWorker), sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		hotline := sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		report := func(topic string) *sim.Case {
 			return FileOnline(w, v.Kind, sim.Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼",
 				"phone": "13900000731", "share": true})

@@ -66,7 +66,8 @@ func TestTheFilerOfAClaimOrAReportIsToldOnce(t *testing.T) {
 		requireOneMessage(t, filer, "已报销")
 
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
-		worker, director := sim.AppointOnly(w, community, procedure.GridWorker), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		c = sim.MustFile(director, kind, sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"})
 		sim.Say(worker, c.OpenTasks()[0].ID, "unreported").Must()
 		requireOneMessage(t, director, "已办结")

@@ -15,7 +15,8 @@ func TestTheDirectorTakesAReportWithoutAGridWorker(t *testing.T) {
 		sim.DismissAll(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
 		street := w.StreetOf(community)
-		head, director := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		sim.DismissAll(w, community, procedure.GridWorker)
 		sim.DismissAll(w, street, procedure.StreetOffice)
 		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼", "phone": "13800000000"}
@@ -39,7 +40,8 @@ func TestEachPersonHearsOnceOfAChangedLeave(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := publishBound(w, "leave"), w.Communities[0].Code
 		street := w.StreetOf(community)
-		head, director := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, community, procedure.CommunityDirector)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		sim.DismissAll(w, street, procedure.StreetOffice)
 		filer := appointMember(w, community)
 		c := sim.MustFile(filer, kind, plainLeave(w, 1, 2))

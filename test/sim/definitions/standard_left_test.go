@@ -70,7 +70,8 @@ func TestStandard_AFamilyThatNowQualifiesIsNotRejectedUnnoticed(t *testing.T) {
 			d.Field("standard").Computed = &flow.Computed{Op: flow.OpBands, Bands: []flow.Band{{Value: 850_00}}}
 		})
 		street := w.StreetOf(director.Unit)
-		head, clerk := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, street, procedure.StreetOffice)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		clerk := sim.AppointOnly(w, street, procedure.StreetOffice)
 		answerStandard(head, kind, orderStandard(w, kind, w.Today().AddMonths(-2)).ID, true).Must()
 		applyStandards(w)
 		require.Empty(t, readStandard(head, kind).Arrears, "the other family has not been paid yet")
@@ -90,7 +91,8 @@ func TestStandard_EachStreetsOfficeConfirmsAndPays(t *testing.T) {
 		a := newAllowances(t, w)
 		street, distant := w.StreetOf(w.Communities[0].Code), w.Communities[len(w.Communities)-1].Code
 		require.NotEqual(t, street, w.StreetOf(distant))
-		head, otherHead := sim.AppointOnly(w, street, procedure.StreetHead), sim.AppointOnly(w, w.StreetOf(distant), procedure.StreetHead)
+		head := sim.AppointOnly(w, street, procedure.StreetHead)
+		otherHead := sim.AppointOnly(w, w.StreetOf(distant), procedure.StreetHead)
 		clerk := appointMember(w, street)
 		w.Place(clerk, record.Placement{Office: "民政科"}).Must()
 		publishChange(t, w, a.kind, func(d *flow.Definition) {

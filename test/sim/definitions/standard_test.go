@@ -27,7 +27,7 @@ type allowances struct {
 
 func newAllowances(t *testing.T, w *sim.World) allowances {
 	kind := publishBound(w, "allowance")
-	return allowances{w, t, kind, sim.AppointOnly(w, w.Library().Newest(kind).Stage("grant").Who.Units[0].Code, procedure.DepartmentClerk)}
+	return allowances{World: w, t: t, kind: kind, bureau: sim.AppointOnly(w, w.Library().Newest(kind).Stage("grant").Who.Units[0].Code, procedure.DepartmentClerk)}
 }
 
 func (a allowances) file(director *sim.Actor) *sim.Case {

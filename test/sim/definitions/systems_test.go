@@ -37,7 +37,8 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		connectPlatform(w)
 		p, community := w.Platform, w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		v := sim.PublishFile(t, w, workOrder)
 		file := func(down bool) *sim.Case {
 			p.Locked(func() { p.Fails = func(string) bool { return down } })

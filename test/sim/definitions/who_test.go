@@ -32,7 +32,8 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		appoint(there, &clerks) // three votes can be reached there, so it can be published
 		appoint(there, &members)
 		appoint(there, &members)
-		named, colleague := w.Appoint(bureau.Code, procedure.DepartmentClerk), w.Appoint(bureau.Code, procedure.DepartmentClerk)
+		named := w.Appoint(bureau.Code, procedure.DepartmentClerk)
+		colleague := w.Appoint(bureau.Code, procedure.DepartmentClerk)
 
 		d := flow.Template("simple")
 		d.Name, d.Prefix = "发展党员", "DY"

@@ -47,7 +47,7 @@ type electionAudit struct {
 func newElectionAudit(e *electionRun) electionAudit {
 	e.poll.ineligible = func(name string) bool {
 		a := &e.audit
-		return hasPerson(a.voided, name) || hasPerson(a.form.left(), name) || seatOf(a.seated, name) != nil || a.hasRelative(name) && e.W.Calm
+		return hasPerson(a.voided, name) || hasPerson(a.form.left(), name) || seatOf(a.seated, name) != nil || (a.hasRelative(name) && e.W.Calm)
 	}
 	e.poll.recused = func(by *sim.Actor) bool { return e.audit.isCandidate(by.User) }
 	return electionAudit{run: e, partial: e.Case.Case.Kind != "election", periods: electionPeriods{c: e.Case}, form: e.form(),
@@ -72,7 +72,7 @@ func (a *electionAudit) isCandidate(user string) bool {
 
 func (a *electionAudit) related(x, y string) bool {
 	return slices.ContainsFunc(a.form.standing(), func(p electionNominee) bool {
-		return samePerson(p.Name, x) && samePerson(p.Relative, y) || samePerson(p.Name, y) && samePerson(p.Relative, x)
+		return (samePerson(p.Name, x) && samePerson(p.Relative, y)) || (samePerson(p.Name, y) && samePerson(p.Relative, x))
 	})
 }
 
@@ -331,7 +331,7 @@ func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 		votes := tally.votes[c.Office]
 		for _, name := range slices.Sorted(maps.Keys(votes)) {
 			a.named[name] = true
-			if 2*votes[name] > tally.returned || second && 3*votes[name] >= tally.returned {
+			if 2*votes[name] > tally.returned || (second && 3*votes[name] >= tally.returned) {
 				a.passed[plainOffice(c.Office)+" "+name], passed[c.Office] = true, append(passed[c.Office], name)
 			}
 		}
@@ -347,7 +347,7 @@ func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 // checkWinners: whoever passed, and was outvoted by fewer people than there are seats, sits. One member's seat may be a woman's.
 func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed, voidedBefore []string, seated []committeeSeat) {
 	for _, name := range passed {
-		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || a.form.seatless(name) || c.Office == officeWoman && !a.woman(name) {
+		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || a.form.seatless(name) || (c.Office == officeWoman && !a.woman(name)) {
 			continue
 		}
 		ahead, womanAhead := 0, false
@@ -357,7 +357,7 @@ func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed
 			}
 		}
 		for _, s := range seated {
-			womanAhead = womanAhead || a.woman(s.Name) && (s.Office != c.Office || s.Sitting || votes[plainName(s.Name)] >= votes[name])
+			womanAhead = womanAhead || (a.woman(s.Name) && (s.Office != c.Office || s.Sitting || votes[plainName(s.Name)] >= votes[name]))
 		}
 		if c.Office == officeMember && !womanAhead {
 			ahead++
@@ -394,7 +394,7 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 	for _, s := range a.seated {
 		if seatOf(seated, s.Name) == nil && !s.Sitting {
 			a.unseated = append(a.unseated, s.Name)
-			a.womanLeft = a.womanLeft || a.woman(s.Name) && !hasPerson(a.voided, s.Name)
+			a.womanLeft = a.womanLeft || (a.woman(s.Name) && !hasPerson(a.voided, s.Name))
 		}
 		displaced := slices.ContainsFunc(seated, func(o committeeSeat) bool { return a.related(s.Name, o.Name) })
 		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !a.form.seatless(s.Name) && !displaced && !(womanVoided && s.Office == officeMember) {

@@ -63,11 +63,11 @@ func (p *paperPoll) isVoid(ballot int, station string) bool {
 // stepBoxes lets something go wrong at a polling station, and the committee try to void a box by itself.
 func (p *paperPoll) stepBoxes() {
 	w := p.W
-	if !p.At("count") && !p.At("witness") || p.Case.Case.Suspended != nil {
+	if (!p.At("count") && !p.At("witness")) || p.Case.Case.Suspended != nil {
 		return
 	}
 	for _, stage := range boxAmendments {
-		if p.At(stage) || !p.scenario.Take(stage) && !w.Upset(1) {
+		if p.At(stage) || (!p.scenario.Take(stage) && !w.Upset(1)) {
 			continue
 		}
 		organiser := w.Actor(p.community.code, procedure.ElectionCommittee)
@@ -201,12 +201,14 @@ func (p *paperPoll) orGiveUp(t *sim.Turn) {
 func (p *paperPoll) awaitStation(b pollBallot, station string, sheet pollSheet) bool {
 	w := p.W
 	if p.isVoid(b.N, station) {
-		if by := p.streetClerk(); by != nil && by.Post(p.sheetsPath(b.N), sim.Object{"station": station, "count": sheet, "explanation": sheetExplanation}).OK() {
+		by := p.streetClerk()
+		if by != nil && by.Post(p.sheetsPath(b.N), sim.Object{"station": station, "count": sheet, "explanation": sheetExplanation}).OK() {
 			p.Failf("box.void_sheet", "a sheet is accepted for the void box of %s", station)
 		}
 		return false
 	}
-	if closes := w.Today().Start().Add(17 * time.Hour); slices.Contains(p.log.inForce[b.N][station], stageRepoll) && w.Now().Before(closes) {
+	closes := w.Today().Start().Add(17 * time.Hour)
+	if slices.Contains(p.log.inForce[b.N][station], stageRepoll) && w.Now().Before(closes) {
 		w.Advance(closes)
 	}
 	return true
@@ -253,7 +255,7 @@ func (p *paperPoll) boxDecided(e procedure.Event) {
 	var answer procedure.Answered
 	p.Decode(e.Data, &answer)
 	measure, l := answer.Stage, &p.log
-	if answer.Amends == nil || measure != stageRuling && !slices.Contains(boxAmendments, measure) {
+	if answer.Amends == nil || (measure != stageRuling && !slices.Contains(boxAmendments, measure)) {
 		return
 	}
 	var form struct {

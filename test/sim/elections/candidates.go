@@ -203,7 +203,7 @@ func (e *electionRun) standDown(t *sim.Turn) {
 	if e.reinstate(t) {
 		return
 	}
-	if t.Skip = len(f.standing()) == 0 || t.Skip && !e.scenario.Take("withdrawal"); t.Skip {
+	if t.Skip = len(f.standing()) == 0 || (t.Skip && !e.scenario.Take("withdrawal")); t.Skip {
 		return
 	}
 	gone := sim.Pick(w, f.standing())
@@ -234,7 +234,7 @@ func (f electionForm) isShortOfDisqualified() bool {
 // offerRenomination asks for a further nomination where the stage offers one: now and then, and if the final list needs it.
 func (e *electionRun) offerRenomination(t *sim.Turn, percent int) {
 	offered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == "nominate" })
-	if offered && (e.W.Upset(percent) || t.Task.Stage == "final" && e.form().isShortOfDisqualified()) {
+	if offered && (e.W.Upset(percent) || (t.Task.Stage == "final" && e.form().isShortOfDisqualified())) {
 		t.Answer = "nominate"
 	}
 	e.nominating, e.added = t.Task.Stage, nil

@@ -25,7 +25,8 @@ func (e *electionRun) appointChair(t *sim.Turn) {
 	t.Skip = true
 	seatDirector(w, post)
 	w.Observe()
-	if _, isStillDue := findDueDirector(w, e.community.code); !isStillDue && e.Case.Case.State == procedure.Running && e.At("appointment") {
+	_, isStillDue := findDueDirector(w, e.community.code)
+	if !isStillDue && e.Case.Case.State == procedure.Running && e.At("appointment") {
 		e.Failf("election.chair.waits", "%s holds the post, and the tasks still wait", post.Elected)
 	}
 }

@@ -104,7 +104,7 @@ func driveDeparture(c *sim.Case) sim.Driver {
 				verified = data.Answer == string(procedure.Agree)
 			case e.Type == procedure.NoticePosted && data.What == "change":
 				deemed := calendar.DateOf(e.At).After(f.Day.AddMonths(6)) // nobody has dealt with it in six months (四川)
-				if f.Cause == "resignation" && !f.adopted() && !deemed || f.Cause != "resignation" && !verified {
+				if (f.Cause == "resignation" && !f.adopted() && !deemed) || (f.Cause != "resignation" && !verified) {
 					c.Failf("departure.unfounded", "%s is published as gone: %+v", f.Name, f)
 				}
 				m.leave(f.Name)

@@ -146,7 +146,7 @@ func (e *electionRun) step() {
 		e.objectToRoll()
 	}
 	drawn := e.At("vetting") && e.scenario.Take("move_day")
-	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() && (e.late || drawn || e.audit.ballots == 0 && e.W.Upset(1)) {
+	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() && (e.late || drawn || (e.audit.ballots == 0 && e.W.Upset(1))) {
 		e.Act(e.street(), sim.Object{"action": "amend", "stage": "move_day"})
 	}
 	if !e.movedFrom.IsZero() && !e.At("move_day") && !e.Act(e.street(), sim.Object{"action": "amend", "stage": "move_day"}).OK() {
@@ -266,7 +266,7 @@ func (e *electionRun) arrange(t *sim.Turn) {
 	if w.Upset(5) {
 		t.Form["next"], t.Doubtful = w.Today().AddDays(-w.Between(1, 30)), true
 	}
-	t.Doubtful = t.Doubtful || t.Task.Stage == "move_next" && fmt.Sprint(t.Form["next"]) == e.Form()["next"] // an amendment must change something
+	t.Doubtful = t.Doubtful || (t.Task.Stage == "move_next" && fmt.Sprint(t.Form["next"]) == e.Form()["next"]) // an amendment must change something
 	if t.Task.Stage == "arrange" {
 		e.decline(t)
 	}

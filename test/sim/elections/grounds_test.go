@@ -81,7 +81,8 @@ func TestRestoring_PutsNobodyOnTwoRolls(t *testing.T) {
 		w := e.W
 		other := w.CommunitiesOf(w.StreetOf(scriptedCommunity))[1]
 		next := *e
-		next.director, next.organiser = w.Actor(other.Code, procedure.CommunityDirector), w.Appoint(other.Code, procedure.ElectionCommittee)
+		next.director = w.Actor(other.Code, procedure.CommunityDirector)
+		next.organiser = w.Appoint(other.Code, procedure.ElectionCommittee)
 		next.file("election", sim.Object{"community": other.Code, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
 		next.untilMethod()
 		next.method()

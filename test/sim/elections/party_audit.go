@@ -189,7 +189,7 @@ func (a *partyAudit) posted(e procedure.Event) {
 	switch n.What {
 	case "candidates":
 		a.displayEnd, _ = calendar.ParseDate(n.Until) // none: the next line reports it
-		if calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem() || !strings.Contains(n.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
+		if (calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem()) || !strings.Contains(n.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
 			c.Failf("party.notice.candidates", "%s are displayed until %q; the candidates are %v", n.Text+e.Note, n.Until, a.form.People)
 		}
 	case "result":

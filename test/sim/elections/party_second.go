@@ -71,7 +71,7 @@ func (p *partyRun) dropOut(t *sim.Turn) {
 		field, listed = sim.Pick(w, []string{"unfit", "withdrawn", "deceased"}), f.standing()
 	}
 	hasVoted := slices.ContainsFunc(p.Tasks, func(o cases.TaskView) bool { return o.Stage == "recheck" })
-	if len(listed) < 2 || hasVoted && t.Task.Stage == "disqualify" {
+	if len(listed) < 2 || (hasVoted && t.Task.Stage == "disqualify") {
 		t.Answer = procedure.Abandon
 		return
 	}

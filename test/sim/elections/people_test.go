@@ -275,7 +275,8 @@ func TestRecusal_WhoHasLeftTheCommunityDoesNotJudgeHerOwnWork(t *testing.T) {
 		community := w.Communities[0]
 		filer := w.Appoint(community.Code, procedure.PartySecretary)
 		c := sim.MustFile(filer, "party", sim.Object{"term": 5, "day": w.Today().AddDays(50), "seats": 5})
-		clerk, secretary := sim.AppointOnly(w, community.Parent, procedure.StreetOffice), sim.AppointOnly(w, community.Code, procedure.PartySecretary)
+		clerk := sim.AppointOnly(w, community.Parent, procedure.StreetOffice)
+		secretary := sim.AppointOnly(w, community.Code, procedure.PartySecretary)
 		fill := (&partyRun{Case: c}).answer // without rare events
 		c.Driver.Answer = func(t *sim.Turn) {
 			if t.Task.Stage == "recommend" {

@@ -45,7 +45,7 @@ func (p *electionPeriods) read(e procedure.Event) {
 	case procedure.TaskAnswered:
 		var a procedure.Answered
 		p.c.Decode(e.Data, &a)
-		p.vetsLate = p.vetsLate || a.Stage == "late_vetting" && a.Answer == procedure.Submit
+		p.vetsLate = p.vetsLate || (a.Stage == "late_vetting" && a.Answer == procedure.Submit)
 		if last := p.windows[a.Stage]; !today.After(last) {
 			p.c.Failf("election.window.cut."+a.Stage, "%s is answered on %s, and people were given until %s", a.Title, today, last)
 		}

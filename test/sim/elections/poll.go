@@ -261,14 +261,14 @@ func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []str
 		return c.Candidates, weights
 	}
 	names = slices.Clone(c.Candidates)
-	electable := func(name string) bool { return p.tied || !p.ineligible(name) && !hasPerson(*favourites, name) }
+	electable := func(name string) bool { return p.tied || (!p.ineligible(name) && !hasPerson(*favourites, name)) }
 	fit := slices.DeleteFunc(sim.Shuffled(w, names), func(name string) bool { return !electable(name) })
 	for _, r := range sim.Shuffled(w, p.community.residents) {
-		if p.tied || len(fit) >= c.Seats && !p.scenario.Take("write-in") && !w.Upset(15) {
+		if p.tied || (len(fit) >= c.Seats && !p.scenario.Take("write-in") && !w.Upset(15)) {
 			break
 		}
 		woman, named := p.community.women[r.name]
-		if named && woman != r.woman || hasPerson(names, r.name) || !electable(r.name) || c.Office == officeWoman && !r.woman {
+		if (named && woman != r.woman) || hasPerson(names, r.name) || !electable(r.name) || (c.Office == officeWoman && !r.woman) {
 			continue
 		}
 		p.writtenIn[r.name], p.community.women[r.name] = true, r.woman
@@ -369,7 +369,7 @@ func (p *paperPoll) tally(b pollBallot) pollTally {
 	t := pollTally{votes: map[string]map[string]int{}}
 	for _, station := range b.Sheets {
 		s := p.entered[b.N][station.Station]
-		if station.Mobile > 0 && s.Returned > station.Mobile-station.Struck || p.isVoid(b.N, station.Station) {
+		if (station.Mobile > 0 && s.Returned > station.Mobile-station.Struck) || p.isVoid(b.N, station.Station) {
 			continue
 		}
 		t.issued, t.returned = t.issued+s.Issued, t.returned+s.Returned

@@ -150,7 +150,8 @@ func (r *recallRun) check() {
 		case procedure.BallotCounted:
 			r.counted(e)
 		case procedure.CaseClosed:
-			if state := r.Case.Case.State; state == procedure.Completed && len(r.recalled) == 0 || state == procedure.Rejected && len(r.recalled) > 0 {
+			state := r.Case.Case.State
+			if (state == procedure.Completed && len(r.recalled) == 0) || (state == procedure.Rejected && len(r.recalled) > 0) {
 				r.Failf("recall.result", "%v are recalled, and the case says: %s", r.recalled, r.Case.Case.Result)
 			}
 			m.checkByElection(r.Case)

@@ -18,7 +18,7 @@ func (e *electionRun) openRemoval() {
 	by, stage := e.W.Actor(e.community.code, procedure.ElectionCommittee), ""
 	switch {
 	case e.At("disqualify") || e.At("correct_roll") || e.At("change_organisers"):
-	case e.understaffed || !e.audit.partial && e.At("nomination") && e.scenario.Take("change_organisers"):
+	case e.understaffed || (!e.audit.partial && e.At("nomination") && e.scenario.Take("change_organisers")):
 		stage = "change_organisers"
 	case e.roll == nil && e.At("final") && e.scenario.Take("correct_roll"):
 		stage = "correct_roll"
@@ -65,7 +65,7 @@ func (e *electionRun) revokeDisqualification(t *sim.Turn) {
 // disqualify finds a candidate or a winner unfit, or revokes that.
 func (e *electionRun) disqualify(t *sim.Turn) {
 	standing := e.form().standing()
-	if !e.submitsOnce(t) || len(standing) == 0 || len(e.form().Disqualified) > 0 && !e.isRevocable() {
+	if !e.submitsOnce(t) || len(standing) == 0 || (len(e.form().Disqualified) > 0 && !e.isRevocable()) {
 		t.Answer = procedure.Abandon
 		return
 	}
@@ -106,7 +106,8 @@ func (e *electionRun) changeOrganisers(t *sim.Turn) {
 
 // dropNominee tries to leave a vetted nominee out of the final list. The audit reports it if that is accepted.
 func (e *electionRun) dropNominee(t *sim.Turn) {
-	if people, _ := t.Form["people"].([]electionNominee); len(people) > 0 && t.Task.Stage == "final" && e.scenario.Take("dropped nominee") {
+	people, _ := t.Form["people"].([]electionNominee)
+	if len(people) > 0 && t.Task.Stage == "final" && e.scenario.Take("dropped nominee") {
 		t.Form["people"], t.Doubtful = people[:len(people)-1], true
 	}
 }

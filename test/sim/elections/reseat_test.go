@@ -13,7 +13,8 @@ import (
 
 func TestRecusal_TheTaskReturnsToASuccessor(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		clerk, office := sim.AppointOnly(w, sim.StatisticsBureau, procedure.DepartmentClerk), sim.AppointOnly(w, sim.SocialWorkOffice, procedure.AdmissionOffice)
+		clerk := sim.AppointOnly(w, sim.StatisticsBureau, procedure.DepartmentClerk)
+		office := sim.AppointOnly(w, sim.SocialWorkOffice, procedure.AdmissionOffice)
 		above := sim.AppointOnly(w, sim.GovernmentOffice, procedure.GovernmentOffice)
 		sim.SecondPost(w, clerk, sim.SocialWorkOffice, procedure.AdmissionOffice, w.Today().String())
 		w.Dismiss(office)
@@ -45,7 +46,8 @@ func TestACallBackNeedsATelephoneAndSomebodyWhoDidNotHandleTheReport(t *testing.
 	sim.Story(t, func(w *sim.World) {
 		v := w.PublishTemplate("report")
 		community, desk := w.Communities[0].Code, w.UnitsFor(procedure.Hotline)[0]
-		worker, hotline := sim.AppointOnly(w, community, procedure.GridWorker), sim.AppointOnly(w, desk, procedure.Hotline)
+		worker := sim.AppointOnly(w, community, procedure.GridWorker)
+		hotline := sim.AppointOnly(w, desk, procedure.Hotline)
 		solve := func(form sim.Object) *sim.Case {
 			c := definitions.FileOnline(w, v.Kind, sampleform.Override(sim.Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community}, form))
 			sim.Say(worker, c.OpenTasks()[0].ID, "solved").Must()
@@ -82,7 +84,8 @@ func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
 		w.PlayOut()
 		items := w.ListedItems()
 		first, second := items[len(items)-2].No, items[len(items)-1].No
-		late, early := revise(change("change", first, "丙事项"), change("change", second, "丁事项")), revise(change("remove", first, "甲事项"))
+		late := revise(change("change", first, "丙事项"), change("change", second, "丁事项"))
+		early := revise(change("remove", first, "甲事项"))
 		sim.StepUntil(early, func() bool { return !early.Open() })
 		w.PlayOut()
 		now := w.ListedItems()

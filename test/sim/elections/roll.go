@@ -113,7 +113,8 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 func (e *electionRun) named(row sim.Object, nameField, numberField string, p *elector) sim.Object {
 	row[nameField] = p.name
 	namesake := slices.ContainsFunc(e.roll, func(o *elector) bool { return o != p && o.name == p.name })
-	if no := e.numbers[p]; no != "" && strings.Contains(string(e.Filing.Schema), `"agent_no"`) && (namesake || e.W.Chance(50)) {
+	no := e.numbers[p]
+	if no != "" && strings.Contains(string(e.Filing.Schema), `"agent_no"`) && (namesake || e.W.Chance(50)) {
 		row[numberField] = no
 	}
 	return row
@@ -149,7 +150,7 @@ func (e *electionRun) place(t *sim.Turn) {
 func (e *electionRun) proxies(t *sim.Turn) {
 	const maxProxies = 3
 	w := e.W
-	if t.Task.Subject != "" && !e.isPublishedAgain(t) || e.scenario["no proxies"] { // the list is published, or nobody looks at the task
+	if (t.Task.Subject != "" && !e.isPublishedAgain(t)) || e.scenario["no proxies"] { // the list is published, or nobody looks at the task
 		t.Skip = true
 		return
 	}
@@ -176,7 +177,7 @@ func (e *electionRun) proxies(t *sim.Turn) {
 	t.Form["proxies"] = rows
 	t.Done = func(r *sim.Response) {
 		e.checkPublishedAgain(t, r)
-		if r.OK() && (len(away) > maxProxies || len(away) > 0 && e.stands(agent)) {
+		if r.OK() && (len(away) > maxProxies || (len(away) > 0 && e.stands(agent))) {
 			e.Failf("election.proxy", "%s (candidate: %t) holds %d proxies", agent.name, e.stands(agent), len(away))
 		}
 	}

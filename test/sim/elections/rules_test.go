@@ -33,8 +33,8 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 		channel, other  string
 		refusal, hearer string
 	}{
-		"embedded": {false, []string{"2026-11-16", "2026-12-02"}, "经常在本社区居住的居民", "talks", "below_limit", "达到采购限额 300,000.00 元", "本平台设定的 7 日"},
-		"local":    {true, []string{"2026-11-12", "2026-11-27"}, "在本社区居住 6 个月以上的居民", "below_limit", "sole_source", document, document},
+		"embedded": {local: false, days: []string{"2026-11-16", "2026-12-02"}, residence: "经常在本社区居住的居民", channel: "talks", other: "below_limit", refusal: "达到采购限额 300,000.00 元", hearer: "本平台设定的 7 日"},
+		"local":    {local: true, days: []string{"2026-11-12", "2026-11-27"}, residence: "在本社区居住 6 个月以上的居民", channel: "below_limit", other: "sole_source", refusal: document, hearer: document},
 	} {
 		t.Run(name, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {

@@ -196,7 +196,8 @@ func refileRepeat(w *sim.World, annulment *sim.Case) {
 	kind := procedure.Kind("election")
 	form := sim.Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "term": 7, "chooser": "representatives"}
 	if f["scope"] != "whole" {
-		kind, form = "by-election", sim.Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "since": w.Today()}
+		kind = "by-election"
+		form = sim.Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "since": w.Today()}
 	}
 	if f["day"] != nil {
 		w.File(streetOfficeOf(w, f["community"].(string)), kind, form)
@@ -242,7 +243,8 @@ func correctRollSize(c *sim.Case, t *sim.Turn, f rulingForm) {
 		if !r.OK() || before.Result == nil {
 			return
 		}
-		if now := lastBallot(c.W, f); now.Quorum.Voters != voters || !slices.Equal(now.Result.Seated, before.Result.Seated) {
+		now := lastBallot(c.W, f)
+		if now.Quorum.Voters != voters || !slices.Equal(now.Result.Seated, before.Result.Seated) {
 			c.Failf("ruling.voters", "the roll is corrected to %d, and the election has %d and seats %v", voters, now.Quorum.Voters, now.Result.Seated)
 		}
 	}

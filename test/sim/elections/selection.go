@@ -146,7 +146,8 @@ func (a *electionAudit) checkPublic(title, text string) {
 		a.failf("notice.private", "%s says why somebody failed the vetting: %s", title, text)
 	}
 	for line := range strings.Lines(text) {
-		if names, ok := strings.CutPrefix(strings.TrimSpace(line), "退出："); ok && slices.ContainsFunc(strings.Split(names, "、"), func(name string) bool { return hasPerson(a.form.Deceased, name) }) {
+		names, ok := strings.CutPrefix(strings.TrimSpace(line), "退出：")
+		if ok && slices.ContainsFunc(strings.Split(names, "、"), func(name string) bool { return hasPerson(a.form.Deceased, name) }) {
 			a.failf("notice.death", "%s says that somebody who has died has withdrawn: %s", title, text)
 		}
 	}

@@ -32,7 +32,7 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 	if b.Closes.Before(b.Day.Start().Add(17 * time.Hour)) { // the earliest close that the models publish
 		p.Failf("count.closes", "the polls of %s close at %s", b.Day, b.Closes.In(calendar.Zone))
 	}
-	if !w.Now().Before(b.Closes) || p.allVoted[b.N] || p.boxes[b.N] == nil && p.scenario.Take("early close") && p.closeEarly(b) {
+	if !w.Now().Before(b.Closes) || p.allVoted[b.N] || (p.boxes[b.N] == nil && p.scenario.Take("early close") && p.closeEarly(b)) {
 		return
 	}
 	if by := p.streetClerk(); by != nil {
@@ -87,7 +87,7 @@ func (p *paperPoll) judgeSheets(t *sim.Turn) {
 	b.Sheets = slices.DeleteFunc(b.Sheets, func(s pollStation) bool { return p.isVoid(b.N, s.Station) })
 	reasoned := false
 	for _, o := range t.Offers {
-		reasoned = reasoned || o.Answer == procedure.Agree && o.Needs.Opinion
+		reasoned = reasoned || (o.Answer == procedure.Agree && o.Needs.Opinion)
 	}
 	for _, s := range b.Sheets {
 		told := slices.ContainsFunc(b.Result.Doubts, func(d struct{ Station string }) bool { return d.Station == s.Station })

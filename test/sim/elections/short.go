@@ -17,7 +17,7 @@ func (e *electionRun) openStandDown() {
 	if !isPossible || !e.isShort() || e.At("stand_down") {
 		return
 	}
-	if e.scenario["withdrawal"] || e.scenario["reinstatement"] && len(e.form().Withdrawn) > 0 && e.audit.ballots == 0 || e.W.Upset(8) {
+	if e.scenario["withdrawal"] || (e.scenario["reinstatement"] && len(e.form().Withdrawn) > 0 && e.audit.ballots == 0) || e.W.Upset(8) {
 		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), sim.Object{"action": "amend", "stage": "stand_down"})
 	}
 }

@@ -97,7 +97,7 @@ func (c *calls) execute(ctx workflow.Context, name string, args []any, forever b
 			case err == nil && output != nil:
 				result.SetValue(output)
 				return
-			case err == nil || !forever || errors.As(err, &app) && app.NonRetryable():
+			case err == nil || !forever || (errors.As(err, &app) && app.NonRetryable()):
 				result.SetError(err)
 				return
 			}

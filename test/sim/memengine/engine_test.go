@@ -33,7 +33,8 @@ func sleeper(ctx workflow.Context, name string, hours []int) error {
 		return err
 	}
 	ctx = workflow.WithStartToCloseTimeout(ctx, time.Minute)
-	if err := workflow.ExecuteActivity(ctx, "Note", name+workflow.Now(ctx).UTC().Format(" 2 15:04")).Get(ctx, nil); err != nil || len(hours) == 1 {
+	err := workflow.ExecuteActivity(ctx, "Note", name+workflow.Now(ctx).UTC().Format(" 2 15:04")).Get(ctx, nil)
+	if err != nil || len(hours) == 1 {
 		return err
 	}
 	return workflow.NewContinueAsNewError(ctx, "sleeper", name, hours[1:])

@@ -70,8 +70,10 @@ func TestTheApplicantReadsWhyThereIsNoVote(t *testing.T) {
 
 func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		v, community := sim.PublishFile(t, w, strings.Replace(definitions.LiftByVote, "public: true\n", "", 1)), w.Communities[0].Code
-		director, office := sim.AppointOnly(w, community, procedure.CommunityDirector), sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+		v := sim.PublishFile(t, w, strings.Replace(definitions.LiftByVote, "public: true\n", "", 1))
+		community := w.Communities[0].Code
+		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		untilVote := func() (parent, vote *sim.Case) {
 			parent, _ = w.File(director, v.Kind, sim.Object{"matter": fmt.Sprint(len(w.Cases), " 号楼"), "community": community})
 			sim.Say(office, parent.OpenTasks()[0].ID, "done").Must()

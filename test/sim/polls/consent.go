@@ -193,7 +193,7 @@ func (p *consentPoll) answer(t *sim.Turn) {
 			t.Answer = procedure.Dissatisfied
 		}
 	case "meeting", "conditions", "permit": // they come late, when most worlds are calm
-		if w.Chance(35) || t.Task.Stage != "permit" && w.Chance(50) {
+		if w.Chance(35) || (t.Task.Stage != "permit" && w.Chance(50)) {
 			t.Answer = sim.Pick(w, t.Offers).Answer
 		}
 	case "works":

@@ -55,7 +55,7 @@ const (
 func (p *consentPoll) drawVoters() []drawnVoter {
 	w, aim := p.W, p.aim
 	if aim.rule == "" {
-		aim = sim.Pick(w, slices.DeleteFunc(voteAims(), func(a voteAim) bool { return a.rule != p.form.Rule || p.popular && a.side != justMet }))
+		aim = sim.Pick(w, slices.DeleteFunc(voteAims(), func(a voteAim) bool { return a.rule != p.form.Rule || (p.popular && a.side != justMet) }))
 	}
 	measure := func(voters []drawnVoter) voteTests {
 		var totals voteTotals

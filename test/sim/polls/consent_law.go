@@ -30,7 +30,7 @@ func (s voteShare) margin(part, whole int64) int64 { return part*s.Den - whole*s
 
 // reached tells whether part of whole passes. Nothing passes of an empty whole.
 func (s voteShare) reached(part, whole int64) bool {
-	return whole > 0 && (s.margin(part, whole) > 0 || s.margin(part, whole) == 0 && !s.Strict)
+	return whole > 0 && (s.margin(part, whole) > 0 || (s.margin(part, whole) == 0 && !s.Strict))
 }
 
 // side tells on which side of the share a figure lies; empty: it is not next to it. The side that includes equality counts only when the

@@ -102,7 +102,7 @@ func (p *consentPoll) checkPeriods() {
 			p.checkWindow(displays.Until["vote"], e.At)
 		case stage == "settle", what == "result":
 			displays.RequireOver("provisional", e)
-		case residents && (stage == "permit" || e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed):
+		case residents && (stage == "permit" || (e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed)):
 			displays.RequireOver("result", e)
 		}
 	}
@@ -125,7 +125,7 @@ func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) 
 		p.Failf("consent.cut.window", "the window %+v is counted at %s", window, counted)
 	}
 	due := p.heldBack || p.extensionDue()
-	if window.extended != due || due && window.closes.Before(window.firstCloses.AddDate(0, 0, p.form.Extension)) {
+	if window.extended != due || (due && window.closes.Before(window.firstCloses.AddDate(0, 0, p.form.Extension))) {
 		p.Failf("consent.extension", "the window is %+v; an extension of %d days is due: %t", window, p.form.Extension, due)
 	}
 }

@@ -38,10 +38,10 @@ func (p *consentPoll) answerSettle(t *sim.Turn) {
 // checkRuling holds that the street decides exactly after an upheld objection, and what the public then reads.
 func (p *consentPoll) checkRuling() {
 	last := sim.LastStageAnswers(p.Case)
-	if last["settle"] == procedure.Submit && p.upheld || last["settle"] == "refer" && !p.upheld {
+	if (last["settle"] == procedure.Submit && p.upheld) || (last["settle"] == "refer" && !p.upheld) {
 		p.Failf("consent.upheld", "the organiser answers %s; an objection was upheld: %t", last["settle"], p.upheld)
 	}
-	if last["ruling"] != procedure.Keep && last["ruling"] != "annul" || p.Open() {
+	if (last["ruling"] != procedure.Keep && last["ruling"] != "annul") || p.Open() {
 		return
 	}
 	page := p.W.Stranger("neighbour").Get("/public/polls/" + p.Number)

@@ -151,7 +151,7 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 	}
 	p.castOnPaper(castPaperLate, p.anyHome(), "no")
 	until := p.poll().EntryUntil
-	if until == nil || p.form.LateEntry && until.Before(window.closes.AddDate(0, 0, entryDays)) {
+	if until == nil || (p.form.LateEntry && until.Before(window.closes.AddDate(0, 0, entryDays))) {
 		p.W.Fatalf("consent.cut.entry", p.Number, "the vote closed at %s, and ballots are entered until %v", window.closes, until)
 		return
 	}

@@ -171,7 +171,10 @@ func (s *restoreStory) checkFeed(since time.Time) {
 // play has a vote without a roll in the backup. After the backup and after each restore that vote gets another roll, and more are filed.
 func (s *restoreStory) play(restores int) {
 	w := s.w
-	s.numbers, s.codes, s.eventIDs, s.received = map[string]bool{}, map[string]bool{}, map[string]bool{}, map[feedKey]bool{}
+	s.numbers = map[string]bool{}
+	s.codes = map[string]bool{}
+	s.eventIDs = map[string]bool{}
+	s.received = map[feedKey]bool{}
 	kept := s.fileVote()
 	s.takeBackup()
 	for round := 0; round <= restores; round++ {

@@ -202,7 +202,7 @@ func (p *purchaseRun) evaluate(t *sim.Turn) {
 		if twin := slices.IndexFunc(p.bids[:i], func(o *bid) bool { return o.price == b.price }); twin >= 0 {
 			b.points = p.bids[twin].points
 		}
-		if !b.qualified || submitted && final == 0 {
+		if !b.qualified || (submitted && final == 0) {
 			continue
 		}
 		if !submitted && w.Upset(5) { // the supplier has left, which only a negotiation allows
@@ -220,7 +220,7 @@ func (p *purchaseRun) evaluate(t *sim.Turn) {
 		case !p.form.scored():
 		case !criteria:
 			rows[b]["points"] = fmt.Sprint(b.points * int64(len(judges)))
-		case b.valid || !hasField(p.Case, "correction") && b.price >= p.form.Budget/2:
+		case b.valid || (!hasField(p.Case, "correction") && b.price >= p.form.Budget/2):
 			sheets = append(sheets, p.sheets(judges, b)...)
 			t.Doubtful = t.Doubtful || !b.valid
 		}

@@ -276,7 +276,8 @@ func TestClaims_StoredContractsOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 		out, err := s.verifyAll()
 		require.Equal(t, integrity.WrongResults(2), err)
 		sim.RequireWords(t, out, "  HT-1 第 1 条", "  HT-2 第 1 条", "合计 400,000.00 元")
-		head, approve := s.w.Actor(s.street, procedure.StreetHead), sim.Object{"review": sim.Object{"seq": 1, "approved": true}}
+		head := s.w.Actor(s.street, procedure.StreetHead)
+		approve := sim.Object{"review": sim.Object{"seq": 1, "approved": true}}
 		sim.RequireWords(t, string(head.Get("/contracts/"+first.ID).Must().Body), "合计 400,000.00 元")
 		approved := head.Post("/contracts/"+first.ID+"/entries", approve).Must()
 		sim.RequireWords(t, string(approved.Body), "复核同意这份合同。同一品目全年的预算合计 400,000.00 元")

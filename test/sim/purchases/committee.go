@@ -75,7 +75,7 @@ func sitCommittee(c *sim.Case, t *sim.Turn, online []*sim.Supplier) {
 	m.decideSigns(online)
 	for _, judge := range m.view.Standings.Experts {
 		scored := slices.ContainsFunc(m.view.Members, func(o purchaseapi.CommitteeMember) bool { return o.Name == judge })
-		if scored || t.Form["sheets"] != nil && c.W.Chance(15) { // who has scored before brings his marks up to date
+		if scored || (t.Form["sheets"] != nil && c.W.Chance(15)) { // who has scored before brings his marks up to date
 			m.scoreOnline(judge)
 		}
 	}
@@ -223,7 +223,7 @@ func (m *committeeTurn) replaceMember() {
 const sharedPhone = "02800000000"
 
 func phoneOf(w *sim.World, s *sim.Supplier) string {
-	if at := slices.Index(w.Suppliers(), s); at == 2 || at == 3 || at < 2 && w.Tape != nil { // the property needs the signs of collusion
+	if at := slices.Index(w.Suppliers(), s); at == 2 || at == 3 || (at < 2 && w.Tape != nil) { // the property needs the signs of collusion
 		return sharedPhone
 	}
 	return "028" + s.Code[9:17]

@@ -48,7 +48,7 @@ func (l *ledger) worth() int64 {
 func (l *ledger) checkTerms() {
 	t := l.view.Terms
 	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
-	hasCode := t.Provider.Code == l.provider.Code || t.Provider.Code == "" && l.fromSigning && !l.codeKnown
+	hasCode := t.Provider.Code == l.provider.Code || (t.Provider.Code == "" && l.fromSigning && !l.codeKnown)
 	if t.Provider.Name != l.provider.Name || !hasCode || t.Channel != l.channel || t.Price != l.price || t.Budget != l.budget ||
 		t.Term.From != l.from || t.Term.Until != l.until || t.Signed.After(l.signed) || !slices.Equal(sorted(t.Communities), sorted(l.communities)) {
 		l.w.Failf("contract.differs", l.number, "registered %+v", t)

@@ -11,7 +11,7 @@ import (
 
 // followSigning takes over the book that the signing has registered, if there is one. The clerk may void it, to register more detail.
 func (l *ledger) followSigning() {
-	if l.number == "" || l.view.ID != "" && !l.view.FollowsCase {
+	if l.number == "" || (l.view.ID != "" && !l.view.FollowsCase) {
 		return
 	}
 	var d cases.CaseDetail

@@ -14,7 +14,8 @@ func TestFinanceReadsTheMarksThatItConfirmsAndNoOthers(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.reportWith(7)
 		s.award(s.c)
-		path, body := "/cases/"+s.c.Number+"/corrections", sim.Object{"values": sim.Object{"sheets": markSheets(70)}, "reason": "抄错了。"}
+		path := "/cases/" + s.c.Number + "/corrections"
+		body := sim.Object{"values": sim.Object{"sheets": markSheets(70)}, "reason": "抄错了。"}
 		s.refused(s.clerk().Post(path, body), "attachment.required")
 		sheet := s.clerk().Attach()
 		body["files"] = []string{sheet}

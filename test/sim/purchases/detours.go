@@ -36,20 +36,20 @@ func (d detours) take(t *sim.Turn) {
 }
 
 var purchaseDetours = []detourOdds{
-	{"voices", procedure.AgreeIf, 5}, {"voices", procedure.Object, 5},
-	{"need", procedure.Abandon, 2}, {"funding", procedure.Return, 3}, {"funding", procedure.Refuse, 2},
-	{"counsel", procedure.Return, 3}, {"review", procedure.Return, 3}, {"general", procedure.Return, 3}, {"focused", procedure.Return, 3},
-	{"renewal_appraisal", procedure.Abandon, 15}, {"renewal_terms", procedure.Abandon, 8}, {"renewal_funding", procedure.Return, 15}, {"renewal_funding", procedure.Refuse, 8},
-	{"argument", "hold", 30}, {"change", procedure.Publish, 8}, {"decide", "next", 6}, {"decide", "anew", 30}, {"signed", "declined", 6}, {"again", procedure.Abandon, 20},
-	{"opinion", procedure.Fair, 10}, {"opinion", procedure.Dissatisfied, 10}, {"termination", procedure.Abandon, 30},
+	{stage: "voices", answer: procedure.AgreeIf, percent: 5}, {stage: "voices", answer: procedure.Object, percent: 5},
+	{stage: "need", answer: procedure.Abandon, percent: 2}, {stage: "funding", answer: procedure.Return, percent: 3}, {stage: "funding", answer: procedure.Refuse, percent: 2},
+	{stage: "counsel", answer: procedure.Return, percent: 3}, {stage: "review", answer: procedure.Return, percent: 3}, {stage: "general", answer: procedure.Return, percent: 3}, {stage: "focused", answer: procedure.Return, percent: 3},
+	{stage: "renewal_appraisal", answer: procedure.Abandon, percent: 15}, {stage: "renewal_terms", answer: procedure.Abandon, percent: 8}, {stage: "renewal_funding", answer: procedure.Return, percent: 15}, {stage: "renewal_funding", answer: procedure.Refuse, percent: 8},
+	{stage: "argument", answer: "hold", percent: 30}, {stage: "change", answer: procedure.Publish, percent: 8}, {stage: "decide", answer: "next", percent: 6}, {stage: "decide", answer: "anew", percent: 30}, {stage: "signed", answer: "declined", percent: 6}, {stage: "again", answer: procedure.Abandon, percent: 20},
+	{stage: "opinion", answer: procedure.Fair, percent: 10}, {stage: "opinion", answer: procedure.Dissatisfied, percent: 10}, {stage: "termination", answer: procedure.Abandon, percent: 30},
 }
 
 // remedyDetours serve challenges and complaints. Compensation is allowed only once the service has begun, and is chosen in driveRemedy.
 var remedyDetours = []detourOdds{
-	{"answer", procedure.Keep, 12}, {"answer", "next", 15}, {"answer", "anew", 12}, {"answer", procedure.Abandon, 12},
-	{"admission", procedure.Supplement, 25}, {"admission", "suspend", 25}, {"admission", procedure.Refuse, 12}, {"admission", "elsewhere", 12},
-	{"correction", procedure.Abandon, 35},
-	{"decision", procedure.Keep, 15}, {"decision", "next", 30}, {"decision", "anew", 25}, {"decision", procedure.Abandon, 25},
+	{stage: "answer", answer: procedure.Keep, percent: 12}, {stage: "answer", answer: "next", percent: 15}, {stage: "answer", answer: "anew", percent: 12}, {stage: "answer", answer: procedure.Abandon, percent: 12},
+	{stage: "admission", answer: procedure.Supplement, percent: 25}, {stage: "admission", answer: "suspend", percent: 25}, {stage: "admission", answer: procedure.Refuse, percent: 12}, {stage: "admission", answer: "elsewhere", percent: 12},
+	{stage: "correction", answer: procedure.Abandon, percent: 35},
+	{stage: "decision", answer: procedure.Keep, percent: 15}, {stage: "decision", answer: "next", percent: 30}, {stage: "decision", answer: "anew", percent: 25}, {stage: "decision", answer: procedure.Abandon, percent: 25},
 }
 
 var grantDetours = []detourOdds{
@@ -61,6 +61,6 @@ var grantDetours = []detourOdds{
 }
 
 var projectDetours = []detourOdds{
-	{"agreement", "declined", 8}, {"midterm", procedure.Supplement, 20}, {"midterm", procedure.Revoke, 10},
-	{"opinion", procedure.Fair, 15}, {"opinion", procedure.Dissatisfied, 15}, {"rework", procedure.Keep, 40}, {"termination", procedure.Abandon, 35},
+	{stage: "agreement", answer: "declined", percent: 8}, {stage: "midterm", answer: procedure.Supplement, percent: 20}, {stage: "midterm", answer: procedure.Revoke, percent: 10},
+	{stage: "opinion", answer: procedure.Fair, percent: 15}, {stage: "opinion", answer: procedure.Dissatisfied, percent: 15}, {stage: "rework", answer: procedure.Keep, percent: 40}, {stage: "termination", answer: procedure.Abandon, percent: 35},
 }

@@ -58,7 +58,7 @@ func (p *purchaseRun) awaitsFinals(t *sim.Turn) bool {
 func (p *purchaseRun) callFinals(t *sim.Turn) {
 	w, f := p.W, &p.finals
 	t.Skip, t.Answer = false, procedure.Submit
-	if w.Upset(10) || p.form.Channel != "talks" && p.form.Channel != "negotiation" {
+	if w.Upset(10) || (p.form.Channel != "talks" && p.form.Channel != "negotiation") {
 		t.Answer = procedure.Abandon
 		return
 	}
@@ -69,7 +69,7 @@ func (p *purchaseRun) callFinals(t *sim.Turn) {
 	for _, b := range p.bids {
 		last, has := f.prices[b]
 		switch {
-		case !b.qualified || has && last == 0:
+		case !b.qualified || (has && last == 0):
 		case b.online:
 			invited = append(invited, b)
 		case has || w.Chance(70):
@@ -173,7 +173,7 @@ func (p *purchaseRun) checkOwnResults() {
 			continue
 		}
 		_, own, told := strings.Cut(string(signIn(p.W, b.Supplier).Get("//gys/cg/"+p.Number).Body), `aria-label="贵单位的结果"`)
-		if own, _, _ = strings.Cut(own, "</section>"); !told || b != p.winner && strings.Contains(own, "贵单位成交") {
+		if own, _, _ = strings.Cut(own, "</section>"); !told || (b != p.winner && strings.Contains(own, "贵单位成交")) {
 			p.Failf("purchase.own-result", "%s wins, and %s reads: %s", p.winner.Name, b.Name, own)
 		}
 	}

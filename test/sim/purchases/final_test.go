@@ -64,7 +64,9 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		report := func(offers ...sim.Object) *sim.Response {
 			return s.answer(s.c, "report", "submit", sim.Object{"offers": offers, "judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}}})
 		}
-		first, second, paper := row(0, 880_000_00), row(1, 910_000_00), sim.Object{"name": "纸质家政", "price": 920_000_00, "points": "150"}
+		first := row(0, 880_000_00)
+		second := row(1, 910_000_00)
+		paper := sim.Object{"name": "纸质家政", "price": 920_000_00, "points": "150"}
 
 		s.refused(s.callFinals(w.Now().Add(-time.Hour)), "purchase.final_time")
 		s.refused(s.callFinals(w.Now().Add(time.Hour), sim.Object{"name": sim.SupplierNames[0], "price": 1}), "purchase.final_online")

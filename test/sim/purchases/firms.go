@@ -70,7 +70,7 @@ func (p *purchaseRun) chooseTerms(t *sim.Turn) {
 	case w.Chance(20):
 		t.Form["ceiling"] = ceilingOf(w, p.form.Budget)
 	}
-	if stage == "change" || p.form.Version >= 2 && p.reviewedAgain() {
+	if stage == "change" || (p.form.Version >= 2 && p.reviewedAgain()) {
 		return
 	}
 	t.Form["no_consortia"] = w.Chance(15)
@@ -100,12 +100,12 @@ func (p *purchaseRun) formConsortia() {
 		return slices.ContainsFunc(w.Suppliers(), func(o *sim.Supplier) bool { return o != s && o.Name == s.Name })
 	}
 	for _, b := range all {
-		if hasNamesake(b.Supplier) || !w.Chance(30) || p.form.NoConsortia && !w.Upset(50) {
+		if hasNamesake(b.Supplier) || !w.Chance(30) || (p.form.NoConsortia && !w.Upset(50)) {
 			continue
 		}
 		careless := w.Upset(25)
 		free := slices.DeleteFunc(p.interested(), func(s *sim.Supplier) bool {
-			return s == b.Supplier || hasNamesake(s) || !careless && slices.ContainsFunc(all, func(o *bid) bool { return slices.Contains(o.firms(), s) })
+			return s == b.Supplier || hasNamesake(s) || (!careless && slices.ContainsFunc(all, func(o *bid) bool { return slices.Contains(o.firms(), s) }))
 		})
 		if len(free) == 0 {
 			continue

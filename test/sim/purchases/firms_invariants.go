@@ -56,7 +56,7 @@ func (f purchaseForm) noticeTerms() (words []string) {
 
 // barred tells whether the notice alone excludes a bid (财政部令第87号 art. 19, 财库〔2020〕46号 art. 2).
 func (p *purchaseRun) barred(b *bid) bool {
-	return len(b.members) > 0 && p.form.NoConsortia || p.form.smallOnly() && slices.ContainsFunc(b.firms(), (*sim.Supplier).Social)
+	return (len(b.members) > 0 && p.form.NoConsortia) || (p.form.smallOnly() && slices.ContainsFunc(b.firms(), (*sim.Supplier).Social))
 }
 
 // excluded tells whether a bid may not qualify: it is barred, or shares a firm with another (实施条例 art. 22).
@@ -86,7 +86,8 @@ func (p *purchaseRun) deduction(b *bid) int64 {
 
 // recordedBid finds the bid behind a row of the form; nil: there is none.
 func (p *purchaseRun) recordedBid(name, code string) *bid {
-	if at := slices.IndexFunc(p.bids, func(b *bid) bool { return b.Code == code || code == "" && b.Name == name }); at >= 0 {
+	at := slices.IndexFunc(p.bids, func(b *bid) bool { return b.Code == code || (code == "" && b.Name == name) })
+	if at >= 0 {
 		return p.bids[at]
 	}
 	return nil
@@ -118,7 +119,8 @@ func (p *purchaseRun) checkBidders() {
 			continue
 		}
 		if p.isUnopened() {
-			if offers := p.W.Auditor.Get("/cases/" + p.Number + "/offers"); row.Passed || strings.Contains(string(offers.Body), `"fen"`) {
+			offers := p.W.Auditor.Get("/cases/" + p.Number + "/offers")
+			if row.Passed || strings.Contains(string(offers.Body), `"fen"`) {
 				p.Failf("purchase.opened-too-few", "%d have bid, and %s is examined or the offers are open", len(p.bids), b.label())
 			}
 			continue

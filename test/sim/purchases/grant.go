@@ -87,7 +87,7 @@ func (g *grantRun) expectProposals() {
 	switch {
 	case g.crowded:
 		n = 5
-	case g.scarce && g.rounds == 1 || w.Upset(10):
+	case (g.scarce && g.rounds == 1) || w.Upset(10):
 		n = sim.Pick(w, []int{0, 1, 1})
 	}
 	g.expected = nil
@@ -185,7 +185,8 @@ func (g *grantRun) checkSuccessor(t *sim.Turn) {
 	var page cases.TaskDetail
 	var place int
 	t.By.Get("/tasks/" + t.Task.ID).Into(&page)
-	if n, _ := fmt.Sscanf(t.Task.Subject, "第 %d 名", &place); n == 0 || !strings.Contains(page.Task.Subject, g.at(place).title) {
+	n, _ := fmt.Sscanf(t.Task.Subject, "第 %d 名", &place)
+	if n == 0 || !strings.Contains(page.Task.Subject, g.at(place).title) {
 		g.Failf("grant.successor-unnamed", "the task is about %q", page.Task.Subject)
 	}
 }

@@ -52,7 +52,8 @@ func driveProject(c *sim.Case) sim.Driver {
 			}
 			p.book.step()
 			p.settleEarly()
-			if p.quit = p.quit || quits && c.W.Chance(30) || c.W.Upset(1); p.quit && !p.At("termination") && !c.W.Upset(50) {
+			p.quit = p.quit || (quits && c.W.Chance(30)) || c.W.Upset(1)
+			if p.quit && !p.At("termination") && !c.W.Upset(50) {
 				amend(p.Case, "termination")
 			}
 		},
@@ -118,7 +119,7 @@ func (p *projectRun) answer(t *sim.Turn) {
 // settleEarly tries to settle a project that waits for half time or for its last day.
 func (p *projectRun) settleEarly() {
 	w := p.W
-	if p.Waiting("midterm") == nil && p.Waiting("project") == nil || p.book.view.ID == "" || !w.Today().Before(p.form.Until) || !w.Chance(50) {
+	if (p.Waiting("midterm") == nil && p.Waiting("project") == nil) || p.book.view.ID == "" || !w.Today().Before(p.form.Until) || !w.Chance(50) {
 		return
 	}
 	if p.book.write("settlement", sim.Object{"spent": 0, "day": w.Today().String(), "text": "票据已核对"}, true) {
@@ -248,7 +249,7 @@ func (p *projectRun) checkEnd() {
 	if p.book.writtenOff > 0 {
 		want += "，结余 " + yuan(p.book.writtenOff) + " 元里收不回的已经核销或者转追偿"
 	}
-	if !strings.HasSuffix(c.Result, want) || c.State == procedure.Completed && p.heard == 0 {
+	if !strings.HasSuffix(c.Result, want) || (c.State == procedure.Completed && p.heard == 0) {
 		p.Failf("project.result-untrue", "the book has %q, the result is %q", want, c.Result)
 	}
 }

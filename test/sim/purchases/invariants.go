@@ -116,7 +116,8 @@ func (p *purchaseRun) checkPreparation() {
 			p.Failf("purchase.unreviewed", "the notice is out, and %s was not passed", stage)
 		}
 	}
-	if public, passed := p.passed["intent"]; p.form.Channel != "below_limit" && !p.form.Urgent && (!passed || public.DaysUntil(p.invited) < 30) {
+	public, passed := p.passed["intent"]
+	if p.form.Channel != "below_limit" && !p.form.Urgent && (!passed || public.DaysUntil(p.invited) < 30) {
 		p.Failf("purchase.intent", "the intention is public since %q, and the notice is out on %s", public, p.invited)
 	}
 }
@@ -170,7 +171,7 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 // fixed before the opening (政府采购法 art. 36, 实施条例 art. 34, 财政部令第87号 art. 57, 59, 63).
 func (p *purchaseRun) checkAward(place int, notice string) {
 	named := slices.DeleteFunc(slices.Clone(p.bids), func(b *bid) bool {
-		return !strings.Contains(strings.Replace(notice, "供应商名称：联合体（", "供应商名称：", 1), "供应商名称："+b.Name) || p.namesake(b) && !strings.Contains(notice, b.Code)
+		return !strings.Contains(strings.Replace(notice, "供应商名称：联合体（", "供应商名称：", 1), "供应商名称："+b.Name) || (p.namesake(b) && !strings.Contains(notice, b.Code))
 	})
 	if len(named) == 0 {
 		p.W.Fatalf("purchase.notice.result", p.Number, "the notice names no bidder: %s", notice)

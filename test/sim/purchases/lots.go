@@ -31,7 +31,7 @@ func divideOrRenew(w *sim.World, form sim.Object) {
 	if w.Chance(renewed) {
 		form["steady"], form["renewals"] = true, w.Between(1, 2)
 	}
-	if form["channel"] == "sole_source" || !w.Chance(divided) && !w.ChanceOnTape(8) {
+	if form["channel"] == "sole_source" || (!w.Chance(divided) && !w.ChanceOnTape(8)) {
 		return
 	}
 	var lots []sim.Object
@@ -225,7 +225,8 @@ func (p *purchaseRun) checkLotsEnd() {
 			p.Failf("lots.outlived", "the parent has ended as %s, and %s goes on", state, lot.Number)
 		}
 	}
-	if result := p.CaseDetail.Case.Result; state != procedure.Terminated && (completed != (state == procedure.Completed) || completed != strings.Contains(result, "服务已完成")) {
+	result := p.CaseDetail.Case.Result
+	if state != procedure.Terminated && (completed != (state == procedure.Completed) || completed != strings.Contains(result, "服务已完成")) {
 		p.Failf("lots.result-untrue", "a lot is completed: %t; the parent has ended as %s: %s", completed, state, result)
 	}
 }

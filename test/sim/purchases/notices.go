@@ -16,7 +16,7 @@ import (
 // and changes nothing; any other is shown, and added to the notice's history.
 func (p *purchaseRun) placeNotice() {
 	w, path := p.W, "/cases/"+p.Number+"/placements"
-	if len(p.Notices) == 0 || !w.Upset(4) && !w.Chance(2) {
+	if len(p.Notices) == 0 || (!w.Upset(4) && !w.Chance(2)) {
 		return
 	}
 	var before, after purchaseapi.CasePlacements
@@ -28,7 +28,9 @@ func (p *purchaseRun) placeNotice() {
 	}
 	at := w.Between(0, len(before.Notices)-1)
 	n := before.Notices[at]
-	where, retract, refusal := fmt.Sprintf("https://ccgp.example/%d", len(n.History)), n.Current != nil && w.Chance(30), ""
+	where := fmt.Sprintf("https://ccgp.example/%d", len(n.History))
+	retract := n.Current != nil && w.Chance(30)
+	refusal := ""
 	entry := sim.Object{"notice": n.ID, "medium": "政府采购网", "where": where, "day": w.Today().String(), "why": "网址写错", "retract": retract}
 	switch {
 	case n.Current != nil && w.Chance(20):
@@ -36,7 +38,8 @@ func (p *purchaseRun) placeNotice() {
 	case retract:
 	case w.Chance(20):
 		day := w.Today().AddDays(2)
-		if i := slices.IndexFunc(p.Notices, func(v cases.NoticeView) bool { return v.ID == n.ID }); i >= 0 && w.Chance(50) {
+		i := slices.IndexFunc(p.Notices, func(v cases.NoticeView) bool { return v.ID == n.ID })
+		if i >= 0 && w.Chance(50) {
 			day = calendar.DateOf(p.Notices[i].From).AddDays(-1)
 		}
 		entry["day"], refusal = day.String(), "placement.day"
@@ -54,7 +57,7 @@ func (p *purchaseRun) placeNotice() {
 		return
 	}
 	w.Coverage.Reach(sim.PlacementRecorded)
-	if !r.OK() || retract != (now.Current == nil) || !retract && now.Current.Link != where || len(now.History) != len(n.History)+1 {
+	if !r.OK() || retract != (now.Current == nil) || (!retract && now.Current.Link != where) || len(now.History) != len(n.History)+1 {
 		p.Failf("purchase.placement", "%v → %s, and the case shows %+v", entry, r, now.History)
 	}
 }

@@ -400,7 +400,8 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 	var parts []sim.Object
 	for i, left := 1, p.winner.typed; i <= n; i++ {
 		price := left / int64(n-i+1)
-		parts, left = append(parts, sim.Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price}), left-price
+		parts = append(parts, sim.Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price})
+		left = left - price
 	}
 	delete(t.Form, "provider_code")
 	if hasField(p.Case, "provider_code") && w.Chance(70) {
@@ -428,7 +429,7 @@ func (p *purchaseRun) perform() {
 	}
 	p.book.step()
 	p.book.remind(p.Case)
-	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && (p.quits && w.Chance(20) || w.Upset(2)) {
+	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && ((p.quits && w.Chance(20)) || w.Upset(2)) {
 		p.book.terminate(sim.Pick(w, []string{"refusal", "refusal", "agreement", "breach", "force_majeure", "public_interest"}))
 		w.Observe()
 	}

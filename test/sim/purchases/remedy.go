@@ -76,7 +76,7 @@ func (p *purchaseRun) correspond() {
 	challengeable := p.winner != nil && p.book == nil
 	switch {
 	case p.rounds == 0 || len(p.letters) >= 4:
-	case (challengeable || p.divided() && p.At("change")) && w.Upset(4):
+	case (challengeable || (p.divided() && p.At("change"))) && w.Upset(4):
 		p.write("outcome")
 	case w.Upset(1):
 		p.write(sim.Pick(w, []string{"question", "question", "documents", "steps", "outcome"}))
@@ -130,7 +130,8 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 		p.findLetter(l)
 		return
 	}
-	kind, form := procedure.Kind("purchase-inquiry"), sim.Object{"purchase": p.Number, "by": l.by.Name, "received": received.String(), "points": l.points}
+	kind := procedure.Kind("purchase-inquiry")
+	form := sim.Object{"purchase": p.Number, "by": l.by.Name, "received": received.String(), "points": l.points}
 	w.FillOptional(form, sim.Object{"code": l.by.Code})
 	if about != "question" {
 		kind, form["about"], form["holds"] = "purchase-challenge", about, !w.Upset(20)
@@ -140,7 +141,7 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 	case c != nil:
 		l.number = c.Number
 		p.letters = append(p.letters, l)
-	case about == "question" || l.timely && received == w.Today():
+	case about == "question" || (l.timely && received == w.Today()):
 		p.Failf("remedy.refused", "a letter in time cannot be registered: %s", r)
 	}
 }
@@ -222,7 +223,7 @@ func (p *purchaseRun) ruled(remedy *sim.Case, answer procedure.Answer) {
 
 // checkRuling: the decision on a complaint is published, and says whether it is upheld (财政部令第94号 art. 34).
 func checkRuling(c *sim.Case) {
-	if c.Case.Kind != "purchase-complaint" || c.Case.State != procedure.Completed && c.Case.State != procedure.Rejected {
+	if c.Case.Kind != "purchase-complaint" || (c.Case.State != procedure.Completed && c.Case.State != procedure.Rejected) {
 		return
 	}
 	notices := sim.EventsOf[procedure.Posted](c, procedure.NoticePosted)
@@ -231,7 +232,8 @@ func checkRuling(c *sim.Case) {
 		return
 	}
 	text := notices[0].Value.Text
-	if dismissed := strings.Contains(text, "驳回") || strings.Contains(text, "不成立"); dismissed != (c.Case.State == procedure.Rejected) {
+	dismissed := strings.Contains(text, "驳回") || strings.Contains(text, "不成立")
+	if dismissed != (c.Case.State == procedure.Rejected) {
 		c.Failf("remedy.notice", "the result is %q, and the notice says %q", c.Case.Result, text)
 	}
 }

@@ -54,7 +54,8 @@ func fileSmallPurchases(w *sim.World) {
 		}
 		w.FillOptional(form, sim.Object{"need": "重阳节活动用"})
 		doubtful := planSmallPurchase(w, form)
-		if _, r := w.File(w.Actor(street, procedure.StreetOffice), "small-purchase", form); !r.OK() && !doubtful && !r.Says("small.limit") {
+		_, r := w.File(w.Actor(street, procedure.StreetOffice), "small-purchase", form)
+		if !r.OK() && !doubtful && !r.Says("small.limit") {
 			w.Failf("refused.small-purchase", "", "%v is valid: %s", form, r)
 		}
 	}

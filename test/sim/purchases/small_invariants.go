@@ -142,8 +142,8 @@ func (p *smallRun) checkLeft(stage, answer string) {
 		}
 	case stage == "payment" && answer == "paid":
 		(&ledger{w: p.W, unit: p.Case.Case.Unit, number: p.Number}).checkVoucher(voucher{strings.ToUpper(f.Voucher), f.PaidOn.Year})
-	case stage != "performance" || answer != "paid" && answer != "ended":
-	case p.Contract == nil || p.Contract.ID == "" || p.book != nil && p.book.terminated != (answer == "ended"):
+	case stage != "performance" || (answer != "paid" && answer != "ended"):
+	case p.Contract == nil || p.Contract.ID == "" || (p.book != nil && p.book.terminated != (answer == "ended")):
 		p.Failf("small.unsettled", "the case ends with %s, unlike the book of its contract", answer)
 	case p.book != nil: // a script keeps its own
 		p.book.checkClosed()
@@ -153,7 +153,7 @@ func (p *smallRun) checkLeft(stage, answer string) {
 func (p *smallRun) checkEntered(stage string, day calendar.Date) {
 	f := p.form
 	begins := p.approved == 0 && (stage == "signing" || stage == "acceptance")
-	if begins || stage == "payment" && f.Final > p.approved {
+	if begins || (stage == "payment" && f.Final > p.approved) {
 		for _, step := range p.required() {
 			if !slices.Contains(p.done, step) {
 				p.Failf("small.unapproved", "%s begins for a total of %s without %s", stage, yuan(p.total), step)

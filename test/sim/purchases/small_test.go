@@ -145,7 +145,8 @@ func TestSmallPurchase_OverrunIsApprovedAgain(t *testing.T) {
 func TestSmallPurchase_NobodyApprovesHisOwn(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		adoptColleagueReview(s.w)
-		applicant, colleague := s.w.Appoint(s.street, procedure.StreetOffice), s.w.Appoint(s.street, procedure.StreetOffice)
+		applicant := s.w.Appoint(s.street, procedure.StreetOffice)
+		colleague := s.w.Appoint(s.street, procedure.StreetOffice)
 		c := sim.MustFile(applicant, "small-purchase", s.form(3000, nil))
 		require.Contains(t, c.Form()["assessment"], "社区办的另一位同志审核（本地依据：临河区小额采购办法")
 		s.refused(sim.Say(applicant, s.task(c, "review").ID, procedure.Agree), "task.recused")

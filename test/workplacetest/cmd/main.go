@@ -23,7 +23,7 @@ func main() {
 	more := flag.Int("more", 0, "通讯录里再编多少人")
 	flag.Parse()
 	target, err := url.Parse(*product)
-	if err != nil || target.Host == "" || *vendor != workplacetest.WeCom && *vendor != workplacetest.DingTalk {
+	if err != nil || target.Host == "" || (*vendor != workplacetest.WeCom && *vendor != workplacetest.DingTalk) {
 		log.Fatal("-vendor 应是 wecom 或者 dingtalk，-product 应写作 http://127.0.0.1:8080")
 	}
 	l, err := net.Listen("tcp", *listen)

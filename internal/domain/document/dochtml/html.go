@@ -158,7 +158,9 @@ func (w *writer) writeBlocks(parent *docx.Node, width int) {
 }
 
 func (w *writer) writeParagraph(p *docx.Node) {
-	props, element, extra := p.Child("w:pPr"), "p", ""
+	props := p.Child("w:pPr")
+	element := "p"
+	extra := ""
 	for _, r := range p.Kids {
 		if r.Name == "w:r" && findGraphic(r) != nil {
 			element, extra = "div", " p" // a text box holds paragraphs

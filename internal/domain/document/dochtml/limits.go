@@ -130,7 +130,7 @@ func (l *limits) checkBody(body *docx.Node) {
 func (l *limits) checkParagraph(p *docx.Node) {
 	props := p.Child("w:pPr")
 	hasTab := slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:tab") != nil })
-	l.addIf(hasTab && props.Child("w:tabs") != nil || p.Find("w:ptab") != nil, "用制表位对齐的文字")
+	l.addIf((hasTab && props.Child("w:tabs") != nil) || p.Find("w:ptab") != nil, "用制表位对齐的文字")
 	id, level := docx.ListPlace(props)
 	if def := l.lists[id].Levels[level]; def != nil {
 		_, numeral := formatNumeral(1, def.Val("w:numFmt"))

@@ -32,7 +32,7 @@ func (w *writer) addPageRule(s docx.Section, first bool) string {
 // marginBoxes returns the header and footer of some of a section's pages as six CSS margin boxes. It includes empty boxes, which
 // stop the browser from printing its own title and address.
 func marginBoxes(s docx.Section, pages docx.Pages) (css string) {
-	for _, edge := range []struct{ root, side, distance string }{{"w:hdr", "top", "w:header"}, {"w:ftr", "bottom", "w:footer"}} {
+	for _, edge := range []struct{ root, side, distance string }{{root: "w:hdr", side: "top", distance: "w:header"}, {root: "w:ftr", side: "bottom", distance: "w:footer"}} {
 		m := &margin{section: s, even: pages == docx.EvenPages}
 		m.addParagraphs(s.Margin(edge.root, pages), "")
 		distance := cmp.Or(s.Props.Child("w:pgMar").Int(edge.distance), 720)
@@ -56,7 +56,7 @@ type margin struct {
 
 // boxIndex returns the box for one of Word's alignments.
 func (m *margin) boxIndex(align string) int {
-	if align == "outside" && !m.even || align == "inside" && m.even {
+	if (align == "outside" && !m.even) || (align == "inside" && m.even) {
 		align = "right"
 	}
 	return max(0, slices.Index(boxAlignments, align))
@@ -135,7 +135,7 @@ func pageCounter(field *docx.Node, s docx.Section) (content string, known bool) 
 func (w *writer) writeScreenMargins(s docx.Section) {
 	for _, edge := range []struct{ root, side string }{{"w:hdr", "top"}, {"w:ftr", "bottom"}} {
 		root := s.Margin(edge.root, docx.FirstPage)
-		if root == nil || strings.TrimSpace(docx.Text(root)) == "" && root.Find("a:blip") == nil {
+		if root == nil || (strings.TrimSpace(docx.Text(root)) == "" && root.Find("a:blip") == nil) {
 			continue
 		}
 		css := fmt.Sprintf("%s:12pt;padding:0 %s 0 %s", edge.side, pt(w.page.Right), pt(w.page.Left))

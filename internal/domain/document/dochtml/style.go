@@ -30,7 +30,7 @@ func cssColour(value, otherwise string) string {
 func cssString(text string) string {
 	var b strings.Builder
 	for _, r := range text {
-		if r >= 0xA0 || r == ' ' || r >= '0' && r <= '9' || r|0x20 >= 'a' && r|0x20 <= 'z' {
+		if r >= 0xA0 || r == ' ' || (r >= '0' && r <= '9') || (r|0x20 >= 'a' && r|0x20 <= 'z') {
 			b.WriteRune(r)
 		} else {
 			fmt.Fprintf(&b, `\%x `, r)

@@ -17,7 +17,9 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	if t.Find("w:tr") == nil {
 		return
 	}
-	props, grid, width := t.Child("w:tblPr"), docx.Columns(t), 0
+	props := t.Child("w:tblPr")
+	grid := docx.Columns(t)
+	width := 0
 	for _, c := range grid {
 		width += c
 	}
@@ -81,7 +83,9 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 	at := max(0, row.Child("w:trPr", "w:gridBefore").Int("w:val"))
 	for _, cell := range row.Kids {
 		if cell.Name == "w:tc" {
-			columns, cells, at = append(columns, at), append(cells, cell), at+docx.Span(cell)
+			columns = append(columns, at)
+			cells = append(cells, cell)
+			at = at + docx.Span(cell)
 		}
 	}
 	return columns, cells

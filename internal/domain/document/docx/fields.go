@@ -182,7 +182,7 @@ func (f *field) replacement() []*Node {
 
 // checkBoxText returns the character that looks like a form's check box. The control itself is not kept, since it can start a macro.
 func checkBoxText(box *Node) string {
-	if box.On("w:checked") || box.Child("w:checked") == nil && box.On("w:default") {
+	if box.On("w:checked") || (box.Child("w:checked") == nil && box.On("w:default")) {
 		return "☒"
 	}
 	return "□"

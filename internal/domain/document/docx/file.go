@@ -40,7 +40,7 @@ func (s Section) Margin(name string, pages Pages) *Node {
 			return m.Root
 		}
 	}
-	if pages == EvenPages || pages == FirstPage && !s.Props.On("w:titlePg") {
+	if pages == EvenPages || (pages == FirstPage && !s.Props.On("w:titlePg")) {
 		return s.Margin(name, OtherPages)
 	}
 	return nil

@@ -18,7 +18,8 @@ func (s Section) Fit() Section {
 		scaled := s
 		scaled.Props, scaled.Body = s.Props.Clone(), s.Body.Clone()
 		scaleText(&Node{Kids: []*Node{scaled.Props, scaled.Body}}, sixteenths)
-		if page := scaled.Page(); EstimateHeight(scaled.Body, page.TextWidth(), page.LinePitch) <= page.TextHeight()*97/100 {
+		page := scaled.Page()
+		if EstimateHeight(scaled.Body, page.TextWidth(), page.LinePitch) <= page.TextHeight()*97/100 {
 			return scaled
 		}
 	}

@@ -60,7 +60,9 @@ func (f *File) pruneLists() {
 	if f.Numbering == nil {
 		return
 	}
-	used, byStyle, linked := map[string]bool{}, map[string]string{}, map[string]string{}
+	used := map[string]bool{}
+	byStyle := map[string]string{}
+	linked := map[string]string{}
 	for n := range (&Node{Kids: append(f.contentRoots(), f.Styles)}).All {
 		if n.Name == "w:numId" {
 			used[n.Attr("w:val")] = true

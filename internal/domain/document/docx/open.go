@@ -212,7 +212,7 @@ func (r *reader) readInternalRelationships(part string) (all targets, err error)
 			name = path.Join(dir, name)
 		}
 		if kind, ok := strings.CutPrefix(rel.Attr("Type"), relations+"/"); ok && rel.Attr("TargetMode") != "External" {
-			all = append(all, target{rel.Attr("Id"), kind, name})
+			all = append(all, target{id: rel.Attr("Id"), kind: kind, name: name})
 		}
 	}
 	return all, err
@@ -280,7 +280,7 @@ func isHeaderOrFooterReference(n *Node) bool {
 func (r *reader) readMargins(parts map[[2]string]string, first, even bool) (all []Margin, err error) {
 	for _, place := range marginPlaces {
 		for _, pages := range []Pages{OtherPages, FirstPage, EvenPages} {
-			if pages == FirstPage && !first || pages == EvenPages && !even {
+			if (pages == FirstPage && !first) || (pages == EvenPages && !even) {
 				continue
 			}
 			root, _, err := r.readPart(parts[[2]string{"w:" + place.kind + "Reference", string(pages)}])

@@ -66,7 +66,7 @@ func overrideProperty(base, p *Node) *Node {
 	switch {
 	case propertyOrder[p.Name] != "":
 		return Merge(base, p)
-	case base == nil || p.Name != "w:rFonts" && p.Name != "w:spacing" && p.Name != "w:ind" && p.Name != "w:framePr":
+	case base == nil || (p.Name != "w:rFonts" && p.Name != "w:spacing" && p.Name != "w:ind" && p.Name != "w:framePr"):
 		return p
 	}
 	both := &Node{Name: p.Name, Attrs: base.Attrs}

@@ -40,7 +40,7 @@ func (f *File) Write(out io.Writer) error {
 	}
 	p.addPart("settings", "settings.xml", f.settings())
 	p.files = append(p.files, packedFile{"word/_rels/document.xml.rels", encodeRelationships(append(rels, p.parts...))},
-		packedFile{"_rels/.rels", encodeRelationships(targets{{"main", "officeDocument", "word/document.xml"}})}, packedFile{"[Content_Types].xml", p.contentTypes()})
+		packedFile{"_rels/.rels", encodeRelationships(targets{{id: "main", kind: "officeDocument", name: "word/document.xml"}})}, packedFile{"[Content_Types].xml", p.contentTypes()})
 	for _, file := range p.files {
 		w, err := z.Create(file.name)
 		if err != nil {
@@ -121,7 +121,7 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 func (p *packer) addHeadersAndFooters(s Section) (all []*Node) {
 	for _, place := range marginPlaces {
 		for _, pages := range []Pages{OtherPages, FirstPage, EvenPages} {
-			if pages == FirstPage && !s.Props.On("w:titlePg") || pages == EvenPages && !p.even {
+			if (pages == FirstPage && !s.Props.On("w:titlePg")) || (pages == EvenPages && !p.even) {
 				continue
 			}
 			root := cmp.Or(s.Margin(place.root, pages), New(place.root).Add(Hairline()))
@@ -147,7 +147,7 @@ func (p *packer) addPart(kind, name string, root *Node) (id string) {
 		p.files = append(p.files, packedFile{"word/_rels/" + name + ".rels", encodeRelationships(rels)})
 	}
 	id = "part" + strconv.Itoa(len(p.parts)+1)
-	p.parts = append(p.parts, target{id, kind, name})
+	p.parts = append(p.parts, target{id: id, kind: kind, name: name})
 	return id
 }
 
@@ -260,7 +260,7 @@ func (e *encoder) addImage(img *Image) (id string) {
 	}
 	id = e.images[img]
 	if e.rels.entryNameByID(id) == "" {
-		e.rels = append(e.rels, target{id, "image", "media/" + id + "." + img.Format})
+		e.rels = append(e.rels, target{id: id, kind: "image", name: "media/" + id + "." + img.Format})
 	}
 	return id
 }
@@ -270,7 +270,7 @@ var entities = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, 
 // Escape returns a text for XML or HTML, without control characters and invalid bytes.
 func Escape(text string) string {
 	return entities.Replace(strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) && r != '\t' || r >= unicode.ReplacementChar && r <= 0xFFFF {
+		if (unicode.IsControl(r) && r != '\t') || (r >= unicode.ReplacementChar && r <= 0xFFFF) {
 			return -1
 		}
 		return r

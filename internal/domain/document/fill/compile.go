@@ -145,7 +145,9 @@ const wordArt = "v:textpath"
 
 // compileWordArt compiles the placeholders of text in a piece of WordArt. It leaves any other tag as it is written, with a note.
 func (c *compiler) compileWordArt(n *docx.Node) *step {
-	s, text, at := &step{node: n}, n.Attr("string"), 0
+	s := &step{node: n}
+	text := n.Attr("string")
+	at := 0
 	literal := func(text string) *step { return &step{node: docx.Run(nil, text), fixed: true} }
 	for _, m := range tagPattern.FindAllStringSubmatchIndex(text, maxTags) {
 		value := c.findInScopes(parseTag(text[m[2]:m[3]]))
@@ -194,7 +196,7 @@ func (c *compiler) findInScopes(t *tag) *step {
 	bare, word, _ := strings.Cut(t.name, ":")
 	for up := range c.scopes {
 		for _, f := range c.scopes[len(c.scopes)-1-up] {
-			if normalizeName(f.Name) == t.name || f.takesWord && f.Name == bare {
+			if normalizeName(f.Name) == t.name || (f.takesWord && f.Name == bare) {
 				c.words[f.Name] = cmp.Or(c.words[f.Name], excerpt(word))
 				return &step{tag: t, field: f, up: up}
 			}
@@ -250,7 +252,10 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	if s = c.resolve(t); s.field == nil {
 		return s, nil
 	}
-	f, scopes, open, printed := s.field, c.scopes, c.open, c.printed
+	f := s.field
+	scopes := c.scopes
+	open := c.open
+	printed := c.printed
 	switch {
 	case t.layout != "" && (t.sign == "^" || !f.isList()):
 		return nil, templateError("layout", "%s：只有重复的列表才能写“%s”。", t, t.layout)
@@ -271,7 +276,7 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	}
 	s.kids, err = c.compileNodes(nodes)
 	c.scopes, c.open = scopes, open
-	if t.sign == "#" && (f.Type == Flag || f.Type == List || (f.Type == Group || f.Type == Texts) && c.printed > printed) {
+	if t.sign == "#" && (f.Type == Flag || f.Type == List || ((f.Type == Group || f.Type == Texts) && c.printed > printed)) {
 		c.used[f] = true
 	}
 	s.divides = t.layout == layoutSplit || hasSplitCell(s.kids)

@@ -128,7 +128,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 // finishParagraph makes the line of the filled paragraph p high enough for a picture. It returns nil if p's blocks left it empty.
 func finishParagraph(s *step, p *docx.Node) *docx.Node {
 	props := p.Child("w:pPr")
-	if props == nil || len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" }) {
+	if props == nil || (len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" })) {
 		return nil
 	}
 	if props.Child("w:spacing").Attr("w:lineRule") == "exact" && slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing", "wp:inline") != nil }) {
@@ -149,7 +149,7 @@ func yieldValue(s *step, v reflect.Value, yield func(*docx.Node) bool) bool {
 	}
 	for line := range strings.Lines(formatValue(v)) {
 		text, ends := strings.CutSuffix(line, "\n")
-		if text != "" && !yield(docx.Run(s.tag.props, text)) || ends && !yield(lineEnd) {
+		if (text != "" && !yield(docx.Run(s.tag.props, text))) || (ends && !yield(lineEnd)) {
 			return false
 		}
 	}
@@ -173,7 +173,7 @@ func (f *filler) yieldBlock(s *step, sc *scope, yield func(*docx.Node) bool) boo
 		return f.flowIntoRows(s, sc, reflect.Indirect(v), yield)
 	}
 	for i := range reflect.Indirect(v).Len() {
-		if i > 0 && s.tag.layout == layoutNewPage && !yield(docx.PageBreak()) || !f.yieldSteps(s.kids, sc.itemScope(reflect.Indirect(v), i), yield) {
+		if (i > 0 && s.tag.layout == layoutNewPage && !yield(docx.PageBreak())) || !f.yieldSteps(s.kids, sc.itemScope(reflect.Indirect(v), i), yield) {
 			return false
 		}
 	}

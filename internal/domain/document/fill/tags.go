@@ -85,7 +85,9 @@ func (all tags) extractTags(n *docx.Node) error {
 	if len(all)+len(found) > maxTags {
 		return templateError("complex", "占位符至多 %d 个。", maxTags)
 	}
-	kids, at, end := n.Kids, 0, 0 // at is where the text that is neither kept nor in a tag begins
+	kids := n.Kids
+	at := 0
+	end := 0 // at is where the text that is neither kept nor in a tag begins
 	n.Kids = nil
 	for _, k := range kids {
 		if k.Child("w:t") == nil || k.Name != "w:r" {
@@ -196,7 +198,7 @@ func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 	for _, start := range starts {
 		t := all[start]
 		level := parents[start]
-		for below(level, t.partner) == nil || level.Name == "w:tr" && level != root {
+		for below(level, t.partner) == nil || (level.Name == "w:tr" && level != root) {
 			level = parents[level]
 		}
 		if wanted := map[string]string{layoutFlow: "w:tbl", layoutSplit: "w:tr"}[t.layout]; wanted != "" {

@@ -107,7 +107,10 @@ func (c *compiler) pageLayout() docx.Page {
 	margin := c.parseNumber(cmp.Or(c.page["margin"], "25"), millimetre)
 	p := docx.Page{Width: 11906, Height: 16838, Top: margin, Right: margin, Bottom: margin, Left: margin}
 	if c.page.has("official") {
-		p.Top, p.Right, p.Bottom, p.Left = 2098, 1474, 1984, 1587
+		p.Top = 2098
+		p.Right = 1474
+		p.Bottom = 1984
+		p.Left = 1587
 	}
 	if c.page.has("landscape") {
 		p.Width, p.Height = p.Height, p.Width

@@ -99,7 +99,9 @@ func (c *compiler) runProps(o options) *docx.Node {
 // paragraphProps returns the Word paragraph properties (w:pPr) for the options. Lines get an exact height, by default 1.5 times the
 // font size, so that pages break alike whatever fonts a computer has.
 func (c *compiler) paragraphProps(o options) *docx.Node {
-	props, spacing, indent := docx.New("w:pPr"), docx.New("w:spacing"), docx.New("w:ind")
+	props := docx.New("w:pPr")
+	spacing := docx.New("w:spacing")
+	indent := docx.New("w:ind")
 	set := func(n *docx.Node, attr, option string, unit float64) {
 		if o[option] != "" {
 			n.Set(attr, strconv.Itoa(c.parseNumber(o[option], unit)))

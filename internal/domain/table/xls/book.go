@@ -119,7 +119,9 @@ func (b *Book) readGlobals(stream []byte) error {
 // readSheetEntry reads a BoundSheet8 record ([MS-XLS] 2.4.28).
 func (b *Book) readSheetEntry(r *record) {
 	const worksheet = 0
-	offset, state, kind := r.readUint32(), r.readByte(), r.readByte()
+	offset := r.readUint32()
+	state := r.readByte()
+	kind := r.readByte()
 	name := r.readString(r.readByte())
 	if kind == worksheet {
 		b.Sheets = append(b.Sheets, Sheet{Name: name, Hidden: state&0x03 != 0, offset: int(offset)})

@@ -94,7 +94,9 @@ func (b *Book) readExactColours(r *record) {
 		property, size := r.readUint16(), r.readUint16()
 		value := *r
 		r.skip(uint32(max(size-4, 0)))
-		kind, tint, colour := value.readUint16(), value.readUint16(), value.readRGB()
+		kind := value.readUint16()
+		tint := value.readUint16()
+		colour := value.readRGB()
 		switch {
 		case kind != asRGB || tint != 0:
 		case property == fillProperty && b.Formats[n].Fill != Colour{}:

@@ -35,7 +35,7 @@ func (s Sheet) ReadLayout() (Layout, error) {
 			}
 		case recordMergeCells: // 2.4.168
 			for count := r.readUint16(); count > 0 && !r.isShort; count-- {
-				l.Merged = append(l.Merged, Range{r.readUint16(), r.readUint16(), r.readUint16(), r.readUint16()})
+				l.Merged = append(l.Merged, Range{Top: r.readUint16(), Bottom: r.readUint16(), Left: r.readUint16(), Right: r.readUint16()})
 			}
 		case recordObj: // 2.4.181
 			r.skip(6)
@@ -48,7 +48,7 @@ func (s Sheet) ReadLayout() (Layout, error) {
 		case recordNote: // 2.4.179
 			row, column, _, id := r.readUint16(), r.readUint16(), r.readUint16(), r.readUint16()
 			if text := texts[id]; text != "" {
-				l.Comments = append(l.Comments, Comment{row, column, text})
+				l.Comments = append(l.Comments, Comment{Row: row, Column: column, Text: text})
 				delete(texts, id)
 			}
 		}

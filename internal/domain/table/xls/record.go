@@ -63,7 +63,7 @@ func substream(data []byte) iter.Seq2[*record, error] {
 		var r record
 		for depth := 0; ; {
 			kind, body, rest, ok := cutRecord(data)
-			if !ok || depth == 0 && kind != recordBOF {
+			if !ok || (depth == 0 && kind != recordBOF) {
 				yield(nil, ErrDamaged)
 				return
 			}

@@ -125,7 +125,7 @@ func (f Form) settleAcceptance(state State, book *purchasing.ContractBook) *purc
 	milestones := f.milestonesOfStage(book, Acceptance.Name)
 	for _, m := range milestones {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
-		if m.Unjudged || bad && !m.Judged.After(state.Accepted) {
+		if m.Unjudged || (bad && !m.Judged.After(state.Accepted)) {
 			return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 		}
 	}

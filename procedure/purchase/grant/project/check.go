@@ -96,7 +96,7 @@ func (k *checker) agreementDefaults() map[string]any {
 // checkAgreement checks the agreement's communities and dates, that the instalments add up to the grant, and that the last is not 0.
 func (k *checker) checkAgreement() {
 	f := k.form
-	if len(f.Communities) == 0 || k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) }) {
+	if len(f.Communities) == 0 || (k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) })) {
 		k.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
 	}
 	signed := cmp.Or(f.SignedOn, k.Today)

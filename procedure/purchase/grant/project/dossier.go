@@ -41,10 +41,16 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 		return d, err
 	}
 	p, _ := call.ProposalAt(f.Place)
-	c.Round, c.Place, c.Call, c.Source, c.Midterm, c.SignedOn = 1, f.Place, call.Title, call.Source, f.Mid, f.SignedOn
+	c.Round = 1
+	c.Place = f.Place
+	c.Call = call.Title
+	c.Source = call.Source
+	c.Midterm = f.Mid
+	c.SignedOn = f.SignedOn
 	c.Project = purchasing.Project{Number: number, Title: p.Title, Communities: f.Communities, Channel: rules.Grant, From: f.From, Until: f.Until,
 		Contact: purchasing.Party{Name: call.Contact.Name, Phone: call.Contact.Phone, Address: call.Contact.Address}}
-	c.Provider, c.Parts = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}, f.contractParts(calendar.Date{})
+	c.Provider = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}
+	c.Parts = f.contractParts(calendar.Date{})
 	if !c.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(c.At))
 	}

@@ -52,7 +52,9 @@ func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer,
 		return err
 	}
 	milestones := f.milestonesOfStage(book, who.Stage)
-	c.Accepted, c.Spent, c.Paid = purchase.CollectVerdicts(milestones), book.Spent, book.PaidBefore
+	c.Accepted = purchase.CollectVerdicts(milestones)
+	c.Spent = book.Spent
+	c.Paid = book.PaidBefore
 	c.Heard, c.Satisfied = purchasing.CountUsers(milestones)
 	for _, m := range milestones {
 		c.HeardInAll += m.Asked

@@ -73,21 +73,21 @@ func (k *clock) loadOrCreateDemoClock(ctx context.Context, start time.Time, spee
 }
 
 // loadClock reads a demo's stored clock. For a production database, which has none, it returns the real clock and known = false.
-func loadClock(ctx context.Context, s clockStore) (k procedure.Clock, known bool, err error) {
+func loadClock(ctx context.Context, s clockStore) (clock procedure.Clock, known bool, err error) {
 	text, known, err := s.Setting(ctx, config.DemoClockSetting)
 	if err != nil || !known {
 		return procedure.RealClock(), false, err
 	}
-	if err := json.Unmarshal([]byte(text), &k); err != nil {
-		return k, true, fmt.Errorf("setting %s: %w", config.DemoClockSetting, err)
+	if err := json.Unmarshal([]byte(text), &clock); err != nil {
+		return clock, true, fmt.Errorf("setting %s: %w", config.DemoClockSetting, err)
 	}
-	return k, true, nil
+	return clock, true, nil
 }
 
 // CaseTime returns a database's current case time, which is virtual in a demo. Command-line tools date what they store by it.
 func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
-	k, _, err := loadClock(ctx, s)
-	return k.Case(time.Now()), err
+	clock, _, err := loadClock(ctx, s)
+	return clock.Case(time.Now()), err
 }
 
 // Jump sets and stores the demo's time, signals every open case and returns the new mapping. It does not check that to is later.

@@ -70,11 +70,11 @@ const engineCheckEvery = 10 * time.Second
 
 // watchEngine starts a job that stops the program if its engine was replaced, or its database has moved to another engine.
 // Two engines must not run one case.
-func (a *App) watchEngine(cfg config.Config, s *stores.Store, m *engine.Inspector) {
+func (a *App) watchEngine(cfg config.Config, s *stores.Store, insp *engine.Inspector) {
 	a.startJobs(jobs.Job{Name: "engine-identity", Title: "核对流程引擎", Every: engineCheckEvery, Run: func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
 		defer cancel()
-		if _, err := binding.Check(ctx, cfg, s, m); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 reports an unreachable engine
+		if _, err := binding.Check(ctx, cfg, s, insp); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 reports an unreachable engine
 			a.fail(err)
 		}
 		return nil

@@ -29,11 +29,11 @@ func (vitals) Queues() []opsapi.Queue {
 
 // QueueStats returns the backlog and the pollers for each task type of a queue.
 func (v vitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, error) {
-	m := v.cases
+	insp := v.cases
 	if queue == worker.Sweeps {
-		m = v.sweeps
+		insp = v.sweeps
 	}
-	known, err := m.QueueStats(ctx, queue)
+	known, err := insp.QueueStats(ctx, queue)
 	lanes := make([]opsapi.Lane, len(known))
 	for i, l := range known {
 		lanes[i] = opsapi.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken), Versions: l.Versions}
@@ -82,12 +82,12 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 
 // engineTimeSince returns the engine time that has passed since at, a moment of case time. In a demonstration it is at most the time
 // since the last jump, because what fell due in the skipped days is dated on those days.
-func engineTimeSince(k procedure.Clock, now, at time.Time) time.Duration {
-	span := k.Sleep(max(0, k.Case(now).Sub(at)))
-	if k.Since.IsZero() {
+func engineTimeSince(clock procedure.Clock, now, at time.Time) time.Duration {
+	span := clock.Sleep(max(0, clock.Case(now).Sub(at)))
+	if clock.Since.IsZero() {
 		return span
 	}
-	return min(span, max(0, now.Sub(k.Since)))
+	return min(span, max(0, now.Sub(clock.Since)))
 }
 
 // Engine returns the engine's version and latency, and how long it retains histories.

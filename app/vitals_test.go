@@ -35,8 +35,8 @@ func nowhere(t *testing.T) client.Client {
 // TestVitals_NoEngine: the questions to an engine that is not there end with their limit; the database answers.
 func TestVitals_NoEngine(t *testing.T) {
 	t.Parallel()
-	m := engine.NewInspector(nowhere(t), "gongzhi")
-	v := vitals{storetest.Open(t), &clock{mapping: procedure.RealClock()}, m, m, &writeProbe{}}
+	insp := engine.NewInspector(nowhere(t), "gongzhi")
+	v := vitals{storetest.Open(t), &clock{mapping: procedure.RealClock()}, insp, insp, &writeProbe{}}
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
 	_, err := v.Engine(ctx)

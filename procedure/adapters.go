@@ -40,13 +40,13 @@ func AnnounceParsed[F any](announce func(facts F, stage string, answer Answer, o
 }
 
 // DraftParsed returns an Intake.DraftNotice that decodes the facts, and passes them to draft.
-func DraftParsed[F any](draft func(facts F, n Posted) Posted) func([]byte, Posted) (Posted, error) {
-	return func(raw []byte, n Posted) (Posted, error) {
+func DraftParsed[F any](draft func(facts F, notice Posted) Posted) func([]byte, Posted) (Posted, error) {
+	return func(raw []byte, notice Posted) (Posted, error) {
 		var facts F
 		if err := json.Unmarshal(raw, &facts); err != nil {
 			return Posted{}, err
 		}
-		return draft(facts, n), nil
+		return draft(facts, notice), nil
 	}
 }
 

@@ -94,16 +94,16 @@ type Clock struct {
 func RealClock() Clock { return Clock{Speed: 1} }
 
 // Case converts engine time to case time.
-func (k Clock) Case(engine time.Time) time.Time {
-	if k.Speed <= 1 && k.Since.Equal(k.At) {
+func (clock Clock) Case(engine time.Time) time.Time {
+	if clock.Speed <= 1 && clock.Since.Equal(clock.At) {
 		return engine
 	}
-	return k.At.Add(engine.Sub(k.Since) * time.Duration(max(k.Speed, 1)))
+	return clock.At.Add(engine.Sub(clock.Since) * time.Duration(max(clock.Speed, 1)))
 }
 
 // Sleep converts a duration of case time to engine time, rounded up so that no timer fires early. It does not block.
-func (k Clock) Sleep(d time.Duration) time.Duration {
-	s := time.Duration(max(k.Speed, 1))
+func (clock Clock) Sleep(d time.Duration) time.Duration {
+	s := time.Duration(max(clock.Speed, 1))
 	return (min(d, math.MaxInt64-s) + s - 1) / s // a wait of centuries is the longest Duration
 }
 

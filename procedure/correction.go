@@ -47,9 +47,9 @@ func (c Correction) EmitPapers(number string, now time.Time, nextSeq func() int6
 	for _, opinion := range c.Opinions {
 		emit(OpinionCorrected, opinion)
 	}
-	for _, n := range c.Notices {
-		n.Notice, n.From = NoticeID(number, nextSeq()), now
-		emit(NoticePosted, n)
+	for _, notice := range c.Notices {
+		notice.Notice, notice.From = NoticeID(number, nextSeq()), now
+		emit(NoticePosted, notice)
 	}
 	if c.Receipt != nil {
 		emit(ReceiptIssued, *c.Receipt)

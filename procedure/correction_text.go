@@ -122,12 +122,12 @@ func (w valueWriter) text(f formField, path string, value any) string {
 
 const notFilled = "（没有填）"
 
-// CorrectionNotice returns the notice that corrects the notice n, for the same readers. The recorder adds its ListDifferences.
-func CorrectionNotice(n Posted) Posted {
-	day := WithoutWeekdays(calendar.DateOf(n.From).Long())
+// CorrectionNotice returns the notice that corrects the notice, for the same readers. The recorder adds its ListDifferences.
+func CorrectionNotice(notice Posted) Posted {
+	day := WithoutWeekdays(calendar.DateOf(notice.From).Long())
 	return Posted{
-		What: NoticeOfCorrection, Corrects: n.Notice, Title: "更正公告：" + n.Title, Text: day + "发布的《" + n.Title + "》有误，现更正如下。",
-		Signed: n.Signed, Local: n.Local, District: n.District,
+		What: NoticeOfCorrection, Corrects: notice.Notice, Title: "更正公告：" + notice.Title, Text: day + "发布的《" + notice.Title + "》有误，现更正如下。",
+		Signed: notice.Signed, Local: notice.Local, District: notice.District,
 	}
 }
 

@@ -17,23 +17,23 @@ var (
 //
 // A variable whose value is "" is listed in Missing. That is a bug of the procedure, which the event log reports and its tests refuse.
 // The case must go on all the same, so Fill drops the variable from the title, and its whole clause from the text.
-func (n Posted) Fill(value func(name string) string) Posted {
+func (notice Posted) Fill(value func(name string) string) Posted {
 	fill := func(text string) (filled string, whole bool) {
 		whole = true
 		filled = variablePattern.ReplaceAllStringFunc(text, func(match string) string {
 			name := match[1 : len(match)-1]
 			v := value(name)
 			whole = whole && v != ""
-			if v == "" && !slices.Contains(n.Missing, name) {
-				n.Missing = append(slices.Clip(n.Missing), name)
+			if v == "" && !slices.Contains(notice.Missing, name) {
+				notice.Missing = append(slices.Clip(notice.Missing), name)
 			}
 			return v
 		})
 		return filled, whole
 	}
-	n.Title, _ = fill(n.Title)
+	notice.Title, _ = fill(notice.Title)
 	text := ""
-	for _, part := range clausePattern.FindAllString(n.Text, -1) {
+	for _, part := range clausePattern.FindAllString(notice.Text, -1) {
 		filled, whole := fill(part)
 		open := strings.TrimRight(text, "，；")
 		switch {
@@ -43,6 +43,6 @@ func (n Posted) Fill(value func(name string) string) Posted {
 			text = open + part[len(strings.TrimRight(part, "；。\n")):]
 		}
 	}
-	n.Text = text
-	return n
+	notice.Text = text
+	return notice
 }

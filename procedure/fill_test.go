@@ -16,16 +16,16 @@ func TestFill(t *testing.T) {
 		"应选 {人数} 人，{日期}投票。特此公告。":   "应选 5 人。特此公告。",
 		"{日期}投票。应选 {人数} 人；截止于{日期}": "应选 5 人",
 	} {
-		n := Posted{Title: "{人数} 人", Text: text}.Fill(func(name string) string { return values[name] })
-		require.Equal(t, want, n.Text)
-		require.Equal(t, "5 人", n.Title)
-		line, _ := NewEvent(NoticePosted, time.Time{}, SystemEngine, "", n).Text()
+		notice := Posted{Title: "{人数} 人", Text: text}.Fill(func(name string) string { return values[name] })
+		require.Equal(t, want, notice.Text)
+		require.Equal(t, "5 人", notice.Title)
+		line, _ := NewEvent(NoticePosted, time.Time{}, SystemEngine, "", notice).Text()
 		if text[:8] == "{社区}" {
-			require.Empty(t, n.Missing)
+			require.Empty(t, notice.Missing)
 			require.Equal(t, "发布公告《5 人》。", line)
 			continue
 		}
-		require.Equal(t, []string{"日期"}, n.Missing)
+		require.Equal(t, []string{"日期"}, notice.Missing)
 		require.Equal(t, "发布公告《5 人》。公告不完整：没有「日期」，有关语句没有刊出，请核实后另行公告。", line)
 	}
 }

@@ -79,13 +79,13 @@ type Intake struct {
 	// WriteNotice returns the part of a notice that names people, and its facts. The recorder adds them to the event. before are the
 	// earlier events in their order: the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it
 	// follows at once.
-	WriteNotice func(n Posted, form []byte, before []Event) (Content, error)
-	// DraftNotice returns the part of the published notice n that the workflow words, as it would read with these facts. A correction
+	WriteNotice func(notice Posted, form []byte, before []Event) (Content, error)
+	// DraftNotice returns the part of the published notice that the workflow words, as it would read with these facts. A correction
 	// compares two drafts, so whatever does not come from the facts may be left out. It is nil if no notice quotes a fact.
 	// For a case that has issued a receipt, it is also asked for that text, under the code NoticeReceipt.
-	DraftNotice func(facts []byte, n Posted) (Posted, error)
+	DraftNotice func(facts []byte, notice Posted) (Posted, error)
 	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
-	ReadFormerNotice func(f Filing, n Posted) (Posted, error)
+	ReadFormerNotice func(f Filing, notice Posted) (Posted, error)
 
 	// The district's list (清单).
 

@@ -15,9 +15,9 @@ func (s *Server) getClock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockV
 	return s.clockView(ctx, s.Clock.Mapping())
 }
 
-// clockView returns the current case time, converted from engine time by k. In a demo it adds the next due time and the case due first.
-func (s *Server) clockView(ctx context.Context, k procedure.Clock) (*rest.Reply[ClockView], error) {
-	view := ClockView{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1), Virtual: s.DemoClock != nil}
+// clockView returns the current case time, converted from engine time by clock. In a demo it adds the next due time and the case due first.
+func (s *Server) clockView(ctx context.Context, clock procedure.Clock) (*rest.Reply[ClockView], error) {
+	view := ClockView{Now: clock.Case(s.Clock.Engine()), Speed: max(clock.Speed, 1), Virtual: s.DemoClock != nil}
 	if !view.Virtual {
 		return rest.Answer(view), nil
 	}
@@ -66,12 +66,12 @@ func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest
 	case to.Sub(now) > longestJump:
 		return nil, procedure.Invalidf("clock.far", "一次最多快进 400 天。")
 	}
-	k, err := s.DemoClock.Jump(ctx, to)
+	clock, err := s.DemoClock.Jump(ctx, to)
 	if err != nil {
 		return nil, err
 	}
-	s.hub.broadcast(update{clock: &StreamClock{Now: k.Case(s.Clock.Engine()), Speed: max(k.Speed, 1)}})
-	return s.clockView(ctx, k)
+	s.hub.broadcast(update{clock: &StreamClock{Now: clock.Case(s.Clock.Engine()), Speed: max(clock.Speed, 1)}})
+	return s.clockView(ctx, clock)
 }
 
 // ClockView is the time of the platform; in a demonstration it is virtual.

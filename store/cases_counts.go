@@ -60,10 +60,10 @@ const addCounts = `INSERT INTO desk_counts (holder_unit, holder_role, holder_use
 	ON CONFLICT (holder_unit, holder_role, holder_user, actor_user, actor_for, kind) DO UPDATE SET n = desk_counts.n + excluded.n`
 
 // write adds the deltas to desk_counts. It locks the rows in the order of their keys, so that two transactions cannot deadlock.
-func (d countDeltas) write(c *db.Script) error {
+func (d countDeltas) write(script *db.Script) error {
 	maps.DeleteFunc(d, func(_ countKey, n int) bool { return n == 0 })
 	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int { return slices.Compare(a.columnValues(), b.columnValues()) })
-	err := db.Insert(c, addCounts, keys, func(k countKey) []any {
+	err := db.Insert(script, addCounts, keys, func(k countKey) []any {
 		return []any{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind), d[k]}
 	})
 	return db.Wrap(err, "update the desk's counts")

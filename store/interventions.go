@@ -30,33 +30,33 @@ func (s *Store) AppendAbandonment(ctx context.Context, number string, list []pro
 		return err
 	}
 	command := record.Command{Command: procedure.Command{ID: by.ID, Action: procedure.ActTerminate}, Opinion: by.Reason, SecondPerson: by.SecondPerson}
-	return s.db.SerialScript(ctx, func(c *db.Script) error {
-		chains, err := s.lockChains(c.TX, []string{number})
+	return s.db.SerialScript(ctx, func(script *db.Script) error {
+		chains, err := s.lockChains(script.TX, []string{number})
 		if err != nil {
 			return err
 		}
-		added, err := skipStoredEvents(c.TX, chains[number], slices.Clone(list))
+		added, err := skipStoredEvents(script.TX, chains[number], slices.Clone(list))
 		if err != nil || len(added) == 0 {
 			return err
 		}
-		if err := s.writeEvents(c, []newEvents{{chains[number], added}}); err != nil {
+		if err := s.writeEvents(script, []newEvents{{chains[number], added}}); err != nil {
 			return err
 		}
-		return s.reportInterventions(c, []intervention{{command: command, event: &added[len(added)-1]}})
+		return s.reportInterventions(script, []intervention{{command: command, event: &added[len(added)-1]}})
 	})
 }
 
 // reportInterventions tells the supervisors of each intervention, and writes it to the audit log. It runs in the transaction that
 // stores the events, so it does not matter which route has sent the command. It locks the audit log, so call it last.
-func (s *Store) reportInterventions(c *db.Script, list []intervention) error {
+func (s *Store) reportInterventions(script *db.Script, list []intervention) error {
 	if len(list) == 0 {
 		return nil
 	}
-	if err := c.Run(); err != nil {
+	if err := script.Run(); err != nil {
 		return err
 	}
 	for _, i := range list {
-		if err := s.reportIntervention(c.TX, i); err != nil {
+		if err := s.reportIntervention(script.TX, i); err != nil {
 			return fmt.Errorf("report the command %s: %w", i.command.ID, err)
 		}
 	}

@@ -41,7 +41,7 @@ func (s *Store) deriveLatenessWhere(ctx context.Context, log *slog.Logger, selec
 		if batch%batchesPerLogLine == 0 {
 			log.InfoContext(ctx, "deriving lateness", "done", done)
 		}
-		err := s.db.Script(ctx, func(c *db.Script) error { return s.rewriteLateness(ctx, c, log, numbers) })
+		err := s.db.Script(ctx, func(script *db.Script) error { return s.rewriteLateness(ctx, script, log, numbers) })
 		if err != nil {
 			return err
 		}
@@ -55,19 +55,19 @@ func (s *Store) deriveLatenessWhere(ctx context.Context, log *slog.Logger, selec
 }
 
 // rewriteLateness folds cases from scratch, and writes those of their rows that lateness can change.
-func (s *Store) rewriteLateness(ctx context.Context, c *db.Script, log *slog.Logger, numbers []string) error {
-	if _, err := s.lockChains(c.TX, numbers); err != nil {
+func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, log *slog.Logger, numbers []string) error {
+	if _, err := s.lockChains(script.TX, numbers); err != nil {
 		return err
 	}
 	var left []string // another process may have been first
-	err := c.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).Scan(&left).Error
+	err := script.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).Scan(&left).Error
 	if err != nil {
 		return fmt.Errorf("look for cases of earlier releases: %w", err)
 	}
 	var w rowset
 	var folded []string
 	for _, number := range left {
-		f, err := foldFromScratch(c.TX, number)
+		f, err := foldFromScratch(script.TX, number)
 		if isDamaged := procedure.AsError(err) != nil || (err == nil && f.c.Number == ""); isDamaged {
 			log.WarnContext(ctx, "no lateness is derived from a damaged record", "case", number, "error", err)
 			continue
@@ -92,11 +92,11 @@ func (s *Store) rewriteLateness(ctx context.Context, c *db.Script, log *slog.Log
 	if len(folded) == 0 {
 		return nil
 	}
-	if err := c.TX.Where("case_number IN ?", folded).Delete(&alterationRow{}).Error; err != nil {
+	if err := script.TX.Where("case_number IN ?", folded).Delete(&alterationRow{}).Error; err != nil {
 		return fmt.Errorf("drop the alterations of earlier releases: %w", err)
 	}
-	if err := w.write(c); err != nil {
+	if err := w.write(script); err != nil {
 		return err
 	}
-	return c.Run()
+	return script.Run()
 }

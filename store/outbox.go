@@ -230,16 +230,16 @@ func (s *Store) QueueMessages(ctx context.Context, list []notify.Message) error 
 	if len(list) == 0 {
 		return nil
 	}
-	return s.db.Script(ctx, func(c *db.Script) error { return Enqueue(c, list) })
+	return s.db.Script(ctx, func(script *db.Script) error { return Enqueue(script, list) })
 }
 
 // Enqueue writes messages to the outbox in the caller's transaction. It skips those whose source and holder are there already.
-func Enqueue(c *db.Script, list []notify.Message) error {
+func Enqueue(script *db.Script, list []notify.Message) error {
 	rows, err := db.Convert(list, newOutboxRow)
 	if err != nil {
 		return err
 	}
-	return db.Wrap(db.Insert(c, insertOutbox, rows, outboxRow.values), "write the outbox")
+	return db.Wrap(db.Insert(script, insertOutbox, rows, outboxRow.values), "write the outbox")
 }
 
 // EnqueueInTx is Enqueue for a plain GORM transaction instead of a db.Script.
@@ -271,11 +271,11 @@ func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, e
 
 // markObsolete marks as obsolete the unread in-app messages about the tasks of the closed cases among numbers, so that counting need
 // not look at them again. The mark changes no result, so a row that another transaction holds is skipped.
-func (s *Store) markObsolete(c *db.Script, numbers []string) error {
+func (s *Store) markObsolete(script *db.Script, numbers []string) error {
 	rows := `SELECT deliveries.id FROM cases CROSS JOIN deliveries CROSS JOIN tasks WHERE number IN ? AND NOT cases.open
 		AND deliveries.case_number = number AND channel = 'inapp' AND deliveries.state = 'sent' AND NOT obsolete AND tasks.id = task AND NOT tasks.open`
 	if s.db.Postgres() {
 		rows += " FOR UPDATE OF deliveries SKIP LOCKED"
 	}
-	return db.Wrap(c.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)), "mark obsolete messages")
+	return db.Wrap(script.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)), "mark obsolete messages")
 }

@@ -369,15 +369,15 @@ func (s *Store) writeDerived(script *db.Script, derived *derivedChanges) error {
 }
 
 // finishClosedCases indexes cases that have closed, and marks the messages about their tasks as obsolete.
-func (s *Store) finishClosedCases(c *db.Script, numbers []string) error {
+func (s *Store) finishClosedCases(script *db.Script, numbers []string) error {
 	if len(numbers) == 0 {
 		return nil
 	}
-	if err := s.markObsolete(c, numbers); err != nil {
+	if err := s.markObsolete(script, numbers); err != nil {
 		return err
 	}
-	if err := c.Run(); err != nil {
+	if err := script.Run(); err != nil {
 		return err
 	}
-	return s.indexClosed(c.TX, numbers)
+	return s.indexClosed(script.TX, numbers)
 }

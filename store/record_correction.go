@@ -46,15 +46,15 @@ func completeCorrectedOpinion(tx *gorm.DB, e *procedure.Event) error {
 	return err
 }
 
-// completeCorrectionNotice copies the text of the correction notice n, which may name people, from its command into its event.
-func completeCorrectionNotice(tx *gorm.DB, e *procedure.Event, n procedure.Posted) error {
+// completeCorrectionNotice copies the text of the correction notice, which may name people, from its command into its event.
+func completeCorrectionNotice(tx *gorm.DB, e *procedure.Event, notice procedure.Posted) error {
 	c, err := commandOf(tx, *e)
 	if err != nil {
 		return err
 	}
-	text := c.NoticeTexts[n.Corrects]
+	text := c.NoticeTexts[notice.Corrects]
 	e.Note = text.Body.String()
-	text.Body = blocks.Join(n.Blocks(), text.Body)
+	text.Body = blocks.Join(notice.Blocks(), text.Body)
 	e.Fields, err = json.Marshal(text)
 	return err
 }
@@ -181,18 +181,18 @@ func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
 	return err
 }
 
-// markCorrected notes in the notice that n corrects, if any, that n does.
-func (f *fold) markCorrected(e procedure.Event, n procedure.Posted) error {
-	if n.Corrects == "" {
+// markCorrected notes in the notice that notice corrects, if any, that notice does.
+func (f *fold) markCorrected(e procedure.Event, notice procedure.Posted) error {
+	if notice.Corrects == "" {
 		return nil
 	}
-	wrong, err := f.notices.edit(n.Corrects)
+	wrong, err := f.notices.edit(notice.Corrects)
 	if err != nil {
 		return err
 	}
 	if wrong == nil {
-		return errUnknownReference(e, "公告", n.Corrects)
+		return errUnknownReference(e, "公告", notice.Corrects)
 	}
-	wrong.CorrectedBy = append(slices.Clip(wrong.CorrectedBy), n.Notice)
+	wrong.CorrectedBy = append(slices.Clip(wrong.CorrectedBy), notice.Notice)
 	return nil
 }

@@ -35,22 +35,22 @@ const tagLength = 10
 
 // AppendToFeed stores a change for each event. On PostgreSQL the changes wait in new_changes until the feed is read, so that commits of
 // different cases share no lock. SQLite has one writer anyway: numbering them at once spares its readers a commit.
-func AppendToFeed(c *db.Script, list []procedure.Event) error {
+func AppendToFeed(script *db.Script, list []procedure.Event) error {
 	tag := rand.Text()[:tagLength]
 	values := func(e procedure.Event) []any { return []any{e.Case, e.Seq, string(e.Type), db.Micros(e.At), tag} }
-	err := db.Insert(c, "INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ?", list, values)
+	err := db.Insert(script, "INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ?", list, values)
 	if err != nil {
 		return fmt.Errorf("write the changes: %w", err)
 	}
-	if c.Postgres() {
+	if script.Postgres() {
 		return nil
 	}
-	return numberChanges(c)
+	return numberChanges(script)
 }
 
 // numberChanges moves the committed rows of new_changes to the end of the feed. The row of feed stays locked until the commit, so
 // positions have no gaps and become visible in order. Rows that are committed meanwhile stay for the next call.
-func numberChanges(c *db.Script) error {
+func numberChanges(script *db.Script) error {
 	for _, statement := range []string{
 		`UPDATE feed SET last = last WHERE id = 1`,
 		`INSERT INTO changes (id, case_number, seq, type, at, tag)
@@ -58,7 +58,7 @@ func numberChanges(c *db.Script) error {
 		`DELETE FROM new_changes WHERE tag IN (SELECT tag FROM changes WHERE id > (SELECT last FROM feed))`,
 		`UPDATE feed SET last = coalesce((SELECT max(id) FROM changes), last) WHERE id = 1`,
 	} {
-		if err := c.Add(statement); err != nil {
+		if err := script.Add(statement); err != nil {
 			return fmt.Errorf("number the changes: %w", err)
 		}
 	}

@@ -24,25 +24,25 @@ type rowset struct {
 	holdersReset []string // cases whose stored holders are deleted first
 }
 
-// write writes the rows and empties the set. The rows of frequent tables are queued on c, and may be unsent when it returns; those of rare
+// write writes the rows and empties the set. The rows of frequent tables are queued on script, and may be unsent when it returns; those of rare
 // tables are written directly, after the rows that they refer to.
-func (w *rowset) write(c *db.Script) error {
+func (w *rowset) write(script *db.Script) error {
 	for _, write := range []func() error{
-		func() error { return clearHolders(c.TX, w.holdersReset) },
-		func() error { return db.Insert(c, upsertCases, w.cases, caseRow.values) },
-		func() error { return db.Insert(c, insertHolders, w.holders, holderRow.values) },
-		func() error { return db.Insert(c, upsertTasks, w.tasks, taskRow.values) },
-		func() error { return db.Insert(c, upsertStages, w.stages, bodyRow.values) },
-		func() error { return db.Insert(c, upsertDeadlines, w.deadlines, deadlineRow.values) },
-		func() error { return db.Insert(c, upsertSpells, w.spells, durationRow.values) },
-		func() error { return w.flushBeforeDirectWrites(c) },
-		func() error { return saveAreas(c.TX, w.holders) },
-		func() error { return db.Upsert(c.TX, w.copies, "case_number", "id") },
-		func() error { return db.Upsert(c.TX, w.waits, "case_number", "id") },
-		func() error { return db.Upsert(c.TX, w.notices, "case_number", "id") },
-		func() error { return db.Upsert(c.TX, w.lists, "district", "year", "n") },
-		func() error { return saveEntries(c.TX, w.entries) },
-		func() error { return saveAlterations(c.TX, w.alterations) },
+		func() error { return clearHolders(script.TX, w.holdersReset) },
+		func() error { return db.Insert(script, upsertCases, w.cases, caseRow.values) },
+		func() error { return db.Insert(script, insertHolders, w.holders, holderRow.values) },
+		func() error { return db.Insert(script, upsertTasks, w.tasks, taskRow.values) },
+		func() error { return db.Insert(script, upsertStages, w.stages, bodyRow.values) },
+		func() error { return db.Insert(script, upsertDeadlines, w.deadlines, deadlineRow.values) },
+		func() error { return db.Insert(script, upsertSpells, w.spells, durationRow.values) },
+		func() error { return w.flushBeforeDirectWrites(script) },
+		func() error { return saveAreas(script.TX, w.holders) },
+		func() error { return db.Upsert(script.TX, w.copies, "case_number", "id") },
+		func() error { return db.Upsert(script.TX, w.waits, "case_number", "id") },
+		func() error { return db.Upsert(script.TX, w.notices, "case_number", "id") },
+		func() error { return db.Upsert(script.TX, w.lists, "district", "year", "n") },
+		func() error { return saveEntries(script.TX, w.entries) },
+		func() error { return saveAlterations(script.TX, w.alterations) },
 	} {
 		if err := write(); err != nil {
 			return fmt.Errorf("write what the cases show: %w", err)
@@ -53,9 +53,9 @@ func (w *rowset) write(c *db.Script) error {
 }
 
 // flushBeforeDirectWrites sends the script's queued statements if the set has rows that are written outside the script.
-func (w *rowset) flushBeforeDirectWrites(c *db.Script) error {
+func (w *rowset) flushBeforeDirectWrites(script *db.Script) error {
 	if len(w.holders)+len(w.copies)+len(w.waits)+len(w.notices)+len(w.lists)+len(w.entries) == 0 {
 		return nil
 	}
-	return c.Run()
+	return script.Run()
 }

@@ -21,7 +21,7 @@ func (inputsRow) TableName() string { return "case_inputs" }
 func (r inputsRow) values() []any { return []any{r.CaseNumber, r.Seq, r.Body} }
 
 // storeInputs moves the workflow inputs (Event.Inputs) from new events into case_inputs, and deletes the rows before a new checkpoint.
-func storeInputs(c *db.Script, parts []newEvents) error {
+func storeInputs(script *db.Script, parts []newEvents) error {
 	var rows, checkpoints []inputsRow
 	for _, p := range parts {
 		for i := range p.list {
@@ -41,12 +41,12 @@ func storeInputs(c *db.Script, parts []newEvents) error {
 			e.Inputs = nil
 		}
 	}
-	err := db.Insert(c, "INSERT INTO case_inputs (case_number, seq, body) VALUES ?", rows, inputsRow.values)
+	err := db.Insert(script, "INSERT INTO case_inputs (case_number, seq, body) VALUES ?", rows, inputsRow.values)
 	if err != nil {
 		return err
 	}
 	for _, row := range checkpoints {
-		err := c.Add("DELETE FROM case_inputs WHERE case_number = ? AND seq < ?", row.CaseNumber, row.Seq)
+		err := script.Add("DELETE FROM case_inputs WHERE case_number = ? AND seq < ?", row.CaseNumber, row.Seq)
 		if err != nil {
 			return err
 		}

@@ -13,23 +13,23 @@ import (
 // completeNotice sets e.Fields to the notice's procedure.NoticeRecord: its facts, and its body with current unit names, extended by the
 // intake's text, which may name people. It also puts that text into e.Note. before and after are the events around e in the same append.
 func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []procedure.Event) error {
-	var n procedure.Posted
-	if json.Unmarshal(e.Data, &n) != nil {
+	var notice procedure.Posted
+	if json.Unmarshal(e.Data, &notice) != nil {
 		return nil // the projection refuses it
 	}
-	if n.Corrects != "" {
-		return completeCorrectionNotice(tx, e, n)
+	if notice.Corrects != "" {
+		return completeCorrectionNotice(tx, e, notice)
 	}
-	r, err := s.noticeWithCurrentUnitNames(tx, e.Case, n, before)
+	r, err := s.noticeWithCurrentUnitNames(tx, e.Case, notice, before)
 	if err != nil {
 		return err
 	}
 	var added procedure.Content
 	switch {
-	case n.Version != "":
-		added.Body, err = describeListedWork(tx, e.Case, n.Version, before)
-	case n.What != "":
-		added, err = s.composeNoticePart(tx, e.Case, n.Renamed(r.Renaming), before, after)
+	case notice.Version != "":
+		added.Body, err = describeListedWork(tx, e.Case, notice.Version, before)
+	case notice.What != "":
+		added, err = s.composeNoticePart(tx, e.Case, notice.Renamed(r.Renaming), before, after)
 	}
 	if err != nil {
 		return err
@@ -45,9 +45,9 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	return err
 }
 
-// composeNoticePart returns the text and facts that the case's Intake.WriteNotice adds to notice n, if any. WriteNotice gets the
+// composeNoticePart returns the text and facts that the case's Intake.WriteNotice adds to notice, if any. WriteNotice gets the
 // decrypted form and earlier events, and also after[0] if that event closes the case, because it has the reason.
-func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
+func (s *Store) composeNoticePart(tx *gorm.DB, number string, notice procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
 	var none procedure.Content
 	intake, err := s.intakeOf(tx, number, before)
 	if intake.WriteNotice == nil || err != nil {
@@ -73,7 +73,7 @@ func (s *Store) composeNoticePart(tx *gorm.DB, number string, n procedure.Posted
 	if err := s.decryptEvents(tx, past); err != nil {
 		return none, err
 	}
-	return intake.WriteNotice(n, form, past)
+	return intake.WriteNotice(notice, form, past)
 }
 
 // completeBallotCount sets e.Fields to the stored result of the ballot that e counts. The result has names, which the workflow lacks.

@@ -16,8 +16,8 @@ import (
 func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	began := s.now()
 	var report record.Rebuilt
-	err := s.db.Script(ctx, func(c *db.Script) error {
-		tx := c.TX
+	err := s.db.Script(ctx, func(script *db.Script) error {
+		tx := script.TX
 		if err := s.stopAppends(tx); err != nil {
 			return err
 		}
@@ -37,12 +37,12 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 			report.Cases++
 			report.Events += n
 			if i%100 == 99 || i == len(chains)-1 {
-				if err := w.write(c); err != nil {
+				if err := w.write(script); err != nil {
 					return err
 				}
 			}
 		}
-		if err := c.Run(); err != nil {
+		if err := script.Run(); err != nil {
 			return err
 		}
 		if err := applyLaterReads(tx, db.Where("TRUE")); err != nil {
@@ -60,16 +60,16 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 // Refold recomputes the projections of one case, and refuses with CodeCase if it has no events. It does not change desk_counts,
 // which is counted from the events and not from the damaged rows.
 func (s *Store) Refold(ctx context.Context, number string) error {
-	return s.db.Script(ctx, func(c *db.Script) error {
-		_, err := db.One[chainRow](c.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number))
+	return s.db.Script(ctx, func(script *db.Script) error {
+		_, err := db.One[chainRow](script.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number))
 		if err != nil {
 			return err
 		}
-		if _, err := s.lockChains(c.TX, []string{number}); err != nil {
+		if _, err := s.lockChains(script.TX, []string{number}); err != nil {
 			return err
 		}
 		for _, row := range []any{&holderRow{}, &taskRow{}, &copyRow{}, &waitRow{}, &noticeRow{}, &listRow{}, &registerEntryRow{}, &formUnitRow{}} {
-			if err := c.TX.Where("case_number = ?", number).Delete(row).Error; err != nil {
+			if err := script.TX.Where("case_number = ?", number).Delete(row).Error; err != nil {
 				return fmt.Errorf("drop what the case shows: %w", err)
 			}
 		}
@@ -79,24 +79,24 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 			"DELETE FROM case_words WHERE case_number = ?", "DELETE FROM alterations WHERE case_number = ?",
 			"DELETE FROM cases WHERE number = ?",
 		} {
-			if err := c.TX.Exec(text, number).Error; err != nil {
+			if err := script.TX.Exec(text, number).Error; err != nil {
 				return fmt.Errorf("drop what the case shows: %w", err)
 			}
 		}
 		var w rowset
-		if _, err := refold(c.TX, number, &w); err != nil {
+		if _, err := refold(script.TX, number, &w); err != nil {
 			return fmt.Errorf("fold %s: %w", number, err)
 		}
-		if err := w.write(c); err != nil {
+		if err := w.write(script); err != nil {
 			return err
 		}
-		if err := c.Run(); err != nil {
+		if err := script.Run(); err != nil {
 			return err
 		}
-		if err := applyLaterReads(c.TX, db.Where("case_number = ?", number)); err != nil {
+		if err := applyLaterReads(script.TX, db.Where("case_number = ?", number)); err != nil {
 			return err
 		}
-		return s.indexStored(c.TX, []string{number})
+		return s.indexStored(script.TX, []string{number})
 	})
 }
 

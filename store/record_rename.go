@@ -14,10 +14,10 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// noticeWithCurrentUnitNames returns n's body and facts for storing, with the present names of units renamed or merged since the case
-// began. The result's Renaming holds n's title, text, series, subject and signature with the new names, each only if it changes.
-func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, n procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
-	r := procedure.NoticeRecord{Body: n.Blocks(), Facts: n.Facts}
+// noticeWithCurrentUnitNames returns notice's body and facts for storing, with the present names of units renamed or merged since the case
+// began. The result's Renaming holds notice's title, text, series, subject and signature with the new names, each only if it changes.
+func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, notice procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
+	r := procedure.NoticeRecord{Body: notice.Blocks(), Facts: notice.Facts}
 	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
 		return r, err
@@ -44,8 +44,8 @@ func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, n procedu
 		return now
 	}
 	anew := func(text string) string { return changed(text, rename.Replace(text)) }
-	r.Renaming = procedure.Renaming{Title: anew(n.Title), Text: anew(n.Text), Series: anew(n.Series), Subject: anew(n.Subject),
-		Signed: changed(n.Signed, record.SignedBySuccessor(rename.Replace(n.Signed), units))}
+	r.Renaming = procedure.Renaming{Title: anew(notice.Title), Text: anew(notice.Text), Series: anew(notice.Series), Subject: anew(notice.Subject),
+		Signed: changed(notice.Signed, record.SignedBySuccessor(rename.Replace(notice.Signed), units))}
 	r.Body = r.Body.Map(rename.Replace)
 	return r, nil
 }

@@ -289,11 +289,11 @@ func CheckUnusedParameters(action Action, sent TaskAction) error {
 }
 
 // encodeDisputedFields validates the names of the form fields that must be corrected, and returns them as JSON for the command.
-func encodeDisputedFields(m Loaded, o Action, fields []string) (json.RawMessage, error) {
+func encodeDisputedFields(loaded Loaded, o Action, fields []string) (json.RawMessage, error) {
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`
 	}
-	if err := json.Unmarshal(m.proc.Schema, &schema); err != nil {
+	if err := json.Unmarshal(loaded.proc.Schema, &schema); err != nil {
 		return nil, err
 	}
 	unknown := func(f string) bool { return schema.Properties[f] == nil }

@@ -31,7 +31,7 @@ func TestOnlyItsOwnActionTakesAParameter(t *testing.T) {
 
 func TestOnlyADisplayedNoticeIsDisplayedAgain(t *testing.T) {
 	t.Parallel()
-	m := Loaded{Notices: []record.Notice{{ID: "displayed", Until: "2026-10-12"}, {ID: "announced"}}}
+	loaded := Loaded{Notices: []record.Notice{{ID: "displayed", Until: "2026-10-12"}, {ID: "announced"}}}
 	var republish, other Action
 	republish.Needs.Notice = []NoticeRef{{Notice: "displayed"}}
 	for i, c := range []struct {
@@ -47,7 +47,7 @@ func TestOnlyADisplayedNoticeIsDisplayedAgain(t *testing.T) {
 		{other, "displayed", 0, "notice.unexpected"},
 		{other, "", 1, "notice.unexpected"},
 	} {
-		_, _, err := m.noticeToRepublish(c.action, c.notice, c.days)
+		_, _, err := loaded.noticeToRepublish(c.action, c.notice, c.days)
 		require.Equal(t, c.code, codeOrNone(procedure.AsError(err)), "row %d", i)
 	}
 }

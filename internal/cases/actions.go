@@ -32,13 +32,13 @@ func (o Action) withRefusal(err *procedure.Error) Action {
 
 // authorize returns the action, marked as refused if the user may not perform it or it would have no effect. It applies the
 // workflow's permission rules, and those that only the server checks.
-func (m Loaded) authorize(o Action, by procedure.Actor) Action {
+func (loaded Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
-	c.Actor = m.chooseActor(c)
-	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && m.who.ReadsOnly() { // all other actions need a task or a role
+	c.Actor = loaded.chooseActor(c)
+	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && loaded.who.ReadsOnly() { // all other actions need a task or a role
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
 	}
-	return o.withRefusal(m.checkSystemAction(c)).withRefusal(m.snapshot.May(c)).withRefusal(m.requirePost(c)).withRefusal(m.checkServerRules(c)).withRefusal(m.snapshot.CheckUseful(c))
+	return o.withRefusal(loaded.checkSystemAction(c)).withRefusal(loaded.snapshot.May(c)).withRefusal(loaded.requirePost(c)).withRefusal(loaded.checkServerRules(c)).withRefusal(loaded.snapshot.CheckUseful(c))
 }
 
 func actionViews(actions []Action) []ActionView {
@@ -50,27 +50,27 @@ func actionViews(actions []Action) []ActionView {
 }
 
 // allActions returns the actions on each open task, then those still allowed on the user's past answers, then those on the case.
-func (m Loaded) allActions() []Action {
-	m = m.withSnapshot()
+func (loaded Loaded) allActions() []Action {
+	loaded = loaded.withSnapshot()
 	var actions []Action
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		if t.Unfinished() {
-			actions = append(actions, m.TaskActions(t)...)
+			actions = append(actions, loaded.TaskActions(t)...)
 			continue
 		}
-		for _, o := range []Action{m.takeBackAction(t), m.removeSignerAction(t)} { // what can still be done about an answer
+		for _, o := range []Action{loaded.takeBackAction(t), loaded.removeSignerAction(t)} { // what can still be done about an answer
 			if t.State == record.TaskDone && o.Allowed {
 				actions = append(actions, o)
 			}
 		}
 	}
-	return append(actions, m.CaseActions()...)
+	return append(actions, loaded.CaseActions()...)
 }
 
 // openTasksKey returns the ids of the open tasks as one string, which changes when the case moves on.
-func (m Loaded) openTasksKey() string {
+func (loaded Loaded) openTasksKey() string {
 	var open []string
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		if t.Unfinished() {
 			open = append(open, t.ID)
 		}
@@ -78,24 +78,24 @@ func (m Loaded) openTasksKey() string {
 	return strings.Join(open, " ")
 }
 
-func (m Loaded) holdsTask(t record.Task) bool {
-	_, ok := m.who.ActorFor(t.Holder, m.Case.Kind)
+func (loaded Loaded) holdsTask(t record.Task) bool {
+	_, ok := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
 	return ok
 }
 
 // actorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise in the active one.
-func (m Loaded) actorForTask(t record.Task) procedure.Actor {
-	if a, ok := m.who.ActorFor(t.Holder, m.Case.Kind); ok {
+func (loaded Loaded) actorForTask(t record.Task) procedure.Actor {
+	if a, ok := loaded.who.ActorFor(t.Holder, loaded.Case.Kind); ok {
 		return a
 	}
-	return m.who.Actor()
+	return loaded.who.Actor()
 }
 
 // answerActions returns an action for each answer of a task. The first allowed one that moves the case forward is marked Main.
-func (m Loaded) answerActions(t record.Task) (actions []Action) {
+func (loaded Loaded) answerActions(t record.Task) (actions []Action) {
 	main := false
 	for _, option := range t.Answers() {
-		o := m.answerAction(t, option)
+		o := loaded.answerAction(t, option)
 		if o.Allowed && !o.Replaced && !main && option.Effect == procedure.Forward && !option.Danger {
 			o.Main, main = true, true
 		}
@@ -105,15 +105,15 @@ func (m Loaded) answerActions(t record.Task) (actions []Action) {
 }
 
 // TaskActions returns the actions on one task, its answers first.
-func (m Loaded) TaskActions(t record.Task) []Action {
-	m = m.withSnapshot()
-	transferred, shared := m.privateFieldNotes(t)
-	actions := append(m.answerActions(t), m.reassignAction(t, procedure.ActTransfer, transferred), m.reassignAction(t, procedure.ActDelegate, shared))
-	if !m.proc.NoAddedSigners {
-		actions = append(actions, m.reassignAction(t, procedure.ActAddBefore, shared), m.reassignAction(t, procedure.ActAddAfter, shared))
+func (loaded Loaded) TaskActions(t record.Task) []Action {
+	loaded = loaded.withSnapshot()
+	transferred, shared := loaded.privateFieldNotes(t)
+	actions := append(loaded.answerActions(t), loaded.reassignAction(t, procedure.ActTransfer, transferred), loaded.reassignAction(t, procedure.ActDelegate, shared))
+	if !loaded.proc.NoAddedSigners {
+		actions = append(actions, loaded.reassignAction(t, procedure.ActAddBefore, shared), loaded.reassignAction(t, procedure.ActAddAfter, shared))
 	}
 	return append(actions,
-		m.removeSignerAction(t), m.takeBackAction(t), m.urgeAction(t), m.markReadAction(t), m.escalateAction(t), m.extendAction(t), m.sendBackAction(t))
+		loaded.removeSignerAction(t), loaded.takeBackAction(t), loaded.urgeAction(t), loaded.markReadAction(t), loaded.escalateAction(t), loaded.extendAction(t), loaded.sendBackAction(t))
 }
 
 // removeOperatorActions deletes, in place, the actions reserved to operators and returns the rest. For an operator it deletes none.
@@ -128,57 +128,57 @@ func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 }
 
 // answerAction returns the action that gives one answer to a task. The action is marked as refused if it is forbidden or blocked.
-func (m Loaded) answerAction(t record.Task, option procedure.Option) Action {
-	m = m.withSnapshot()
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action {
+	loaded = loaded.withSnapshot()
+	stage, _ := loaded.proc.Stage(t.Stage)
 	declared, _ := stage.Option(option.Answer)
 	if declared.SkipsForm { // the task may have opened before its stage had fields
 		option.SkipsForm = true
 	}
-	if option.Answer == unreported && len(m.Case.Joined) == 0 { // no resident follows the case
+	if option.Answer == unreported && len(loaded.Case.Joined) == 0 { // no resident follows the case
 		option.Told = false
 	}
 	o := Action{ActionView: ActionView{
 		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger, Replaced: declared.Replaced,
-		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: m.requestsSupplement(t, option),
-			Form: m.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: m.describeNextStep(option, t),
+		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: loaded.requestsSupplement(t, option),
+			Form: loaded.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: loaded.describeNextStep(option, t),
 	}}
-	o.Needs.Private = m.proc.Withheld.HasOpinion(t.Stage, option.Answer)
-	o.Button = m.nameConsequence(option, t)
+	o.Needs.Private = loaded.proc.Withheld.HasOpinion(t.Stage, option.Answer)
+	o.Button = loaded.nameConsequence(option, t)
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind
 	}
-	o = m.authorize(o, m.actorForTask(t))
+	o = loaded.authorize(o, loaded.actorForTask(t))
 	if isDecidingTask(t) {
 		o.Needs.Public = declared.Publishes
 	}
 	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(t)
 	if o.Allowed {
-		o.Needs.EarliestDay = m.earliestDay(t, option)
+		o.Needs.EarliestDay = loaded.earliestDay(t, option)
 	}
-	if lacks, ok := m.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
+	if lacks, ok := loaded.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
 		o.First = lacks.First
 		o.defaultOpinion = lacks.Says
 		o.covers = lacks.Covers
-		o = m.withBlocker(o, lacks)
+		o = loaded.withBlocker(o, lacks)
 		if o.defaultOpinion != "" {
 			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice
 		}
 	}
 	if option.Effect == procedure.Back {
-		o.Needs.ReturnTo = m.returnTargets(t)
+		o.Needs.ReturnTo = loaded.returnTargets(t)
 	}
 	return o
 }
 
 // returnTargets returns the earlier stages to which the case can be sent back from a task.
-func (m Loaded) returnTargets(t record.Task) []StageRef {
+func (loaded Loaded) returnTargets(t record.Task) []StageRef {
 	var refs []StageRef
-	i := slices.IndexFunc(m.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
-	for _, name := range m.snapshot.Tasks[i].Back {
+	i := slices.IndexFunc(loaded.snapshot.Tasks, func(o procedure.TaskSnapshot) bool { return o.Task == t.ID })
+	for _, name := range loaded.snapshot.Tasks[i].Back {
 		title := name
-		if n := slices.IndexFunc(m.stages, func(s record.Stage) bool { return s.Stage == name }); n >= 0 {
-			title = m.stages[n].Title
+		if n := slices.IndexFunc(loaded.stages, func(s record.Stage) bool { return s.Stage == name }); n >= 0 {
+			title = loaded.stages[n].Title
 		}
 		refs = append(refs, StageRef{Stage: name, Title: title})
 	}

@@ -21,12 +21,12 @@ type caseBranches struct {
 
 // loadBranches returns the branches that a case can take. It returns nil if the user has nothing to answer, if no
 // branch has a condition, or if the case is too long.
-func (s *Service) loadBranches(ctx context.Context, m Loaded) (*caseBranches, error) {
-	isOwn := func(t record.Task) bool { return t.Unfinished() && m.holdsTask(t) }
-	if !hasConditions(m.proc.Graph) || m.Case.Seq > maxEventsForBranches || !slices.ContainsFunc(m.Tasks, isOwn) {
+func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranches, error) {
+	isOwn := func(t record.Task) bool { return t.Unfinished() && loaded.holdsTask(t) }
+	if !hasConditions(loaded.proc.Graph) || loaded.Case.Seq > maxEventsForBranches || !slices.ContainsFunc(loaded.Tasks, isOwn) {
 		return nil, nil
 	}
-	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func (s *Service) loadBranches(ctx context.Context, m Loaded) (*caseBranches, er
 			filing.Parent.After = ""
 		}
 	}
-	return newCaseBranches(m.proc.Graph, filing), nil
+	return newCaseBranches(loaded.proc.Graph, filing), nil
 }
 
 func hasConditions(g *procedure.Graph) bool {
@@ -70,14 +70,14 @@ func keepPossible(g *procedure.Graph, filing procedure.Filing) *procedure.Graph 
 }
 
 // graphAfter returns the graph that the case can follow after an answer to a task.
-func (m Loaded) graphAfter(option procedure.Option, t record.Task) *procedure.Graph {
-	if m.branches == nil || m.branches.byFacts.StepOfStage(t.Stage) == nil {
-		return m.proc.Graph
+func (loaded Loaded) graphAfter(option procedure.Option, t record.Task) *procedure.Graph {
+	if loaded.branches == nil || loaded.branches.byFacts.StepOfStage(t.Stage) == nil {
+		return loaded.proc.Graph
 	}
-	stage, _ := m.proc.Stage(t.Stage)
-	onlyAddsFields := m.proc.Definition != "" && len(stage.Writes) == 0 // a definition's graph tests only the filed fields
+	stage, _ := loaded.proc.Stage(t.Stage)
+	onlyAddsFields := loaded.proc.Definition != "" && len(stage.Writes) == 0 // a definition's graph tests only the filed fields
 	if stage.EditsForm && option.TakesForm() && !onlyAddsFields {
-		return m.branches.byFiling
+		return loaded.branches.byFiling
 	}
-	return m.branches.byFacts
+	return loaded.branches.byFacts
 }

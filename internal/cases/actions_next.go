@@ -11,14 +11,14 @@ import (
 )
 
 // describeNextStep returns the sentence that says who acts after an answer, and within what period.
-func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string {
+func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) string {
 	switch {
 	case option.Effect == procedure.Back:
 		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
 	case !isDecidingTask(t):
 		return "下一步：交回原办理人决定。"
 	case t.Sign == procedure.ByQuorum:
-		stage, _ := m.proc.Stage(t.Stage)
+		stage, _ := loaded.proc.Stage(t.Stage)
 		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() + "才通过，结果一确定就往下办。"
 	case option.After != "":
 		return "下一步：" + option.After + "。"
@@ -32,62 +32,62 @@ func (m Loaded) describeNextStep(option procedure.Option, t record.Task) string 
 	case t.Sign == procedure.Collect:
 		when = "各家意见收齐或到期后，"
 	}
-	declared := m.proc.Graph
-	m.proc.Graph = m.graphAfter(option, t)
+	declared := loaded.proc.Graph
+	loaded.proc.Graph = loaded.graphAfter(option, t)
 	var who, periods []string
 	for _, next := range option.Then {
-		stage, ok := m.proc.Stage(next)
-		isRuledOut := declared.StepOfStage(next) != nil && m.proc.Graph.StepOfStage(next) == nil
+		stage, ok := loaded.proc.Stage(next)
+		isRuledOut := declared.StepOfStage(next) != nil && loaded.proc.Graph.StepOfStage(next) == nil
 		if !ok || isRuledOut {
 			continue
 		}
 		name := stage.Title
-		if stage.Seat.Where != procedure.AtTarget || m.proc.Definition == "" { // otherwise its post may be one that an answer names
-			name += "（" + m.describeHolder(stage) + "）"
+		if stage.Seat.Where != procedure.AtTarget || loaded.proc.Definition == "" { // otherwise its post may be one that an answer names
+			name += "（" + loaded.describeHolder(stage) + "）"
 		}
-		who, periods = append(who, name), append(periods, m.describePeriod(stage))
+		who, periods = append(who, name), append(periods, loaded.describePeriod(stage))
 	}
 	remarks := ""
-	stage, _ := m.proc.Stage(t.Stage)
-	if m.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if loaded.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
 		remarks = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
 	}
 	if option.Last {
 		return "下一步：办结。" + remarks
 	}
 	usually := ""
-	referrals := m.listReferrals(t, declared)
+	referrals := loaded.listReferrals(t, declared)
 	isReferral := func(stage string) bool { return slices.Contains(referrals, stage) }
-	if m.hasDetour(t) && !slices.ContainsFunc(option.Then, isReferral) {
+	if loaded.hasDetour(t) && !slices.ContainsFunc(option.Then, isReferral) {
 		usually = "一般是"
-		remarks += m.describeDetours(option, t)
+		remarks += loaded.describeDetours(option, t)
 	}
 	if len(who) == 0 {
-		steps := m.proc.Graph.Following(t.Stage, option.Answer)
+		steps := loaded.proc.Graph.Following(t.Stage, option.Answer)
 		steps = slices.DeleteFunc(steps, func(step procedure.GraphStep) bool { return isReferral(step.ID) })
-		when = cmp.Or(when, m.describeRemaining(t, steps))
-		return m.describeFollowing(when, usually, steps) + remarks
+		when = cmp.Or(when, loaded.describeRemaining(t, steps))
+		return loaded.describeFollowing(when, usually, steps) + remarks
 	}
 	return "下一步：" + when + usually + joinWithPeriods(who, periods) + "。" + remarks
 }
 
 // describeDetours returns a sentence on where else the case's facts may lead after an answer, or "". It is for an
 // answer without a form: the check of a form says what its values lead to.
-func (m Loaded) describeDetours(option procedure.Option, t record.Task) string {
-	from := m.proc.Graph.StepOfStage(t.Stage)
-	goesOn := slices.ContainsFunc(m.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+func (loaded Loaded) describeDetours(option procedure.Option, t record.Task) string {
+	from := loaded.proc.Graph.StepOfStage(t.Stage)
+	goesOn := slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
 		return e.From == from.ID && e.Label == "" && slices.Contains(e.Answers, option.Answer)
 	})
-	if !goesOn || (m.takesForm(t) && option.TakesForm()) {
+	if !goesOn || (loaded.takesForm(t) && option.TakesForm()) {
 		return ""
 	}
 
 	var ways []string
-	for _, e := range m.proc.Graph.Edges {
+	for _, e := range loaded.proc.Graph.Edges {
 		if !isDetour(e, from) {
 			continue
 		}
-		switch to := m.proc.Graph.Step(e.To); {
+		switch to := loaded.proc.Graph.Step(e.To); {
 		case to.Kind == procedure.StepEnd:
 			ways = append(ways, "到此结束（"+to.Title+"）")
 		case e.Label != "":
@@ -100,8 +100,8 @@ func (m Loaded) describeDetours(option procedure.Option, t record.Task) string {
 }
 
 // describeHolder names who will answer a stage.
-func (m Loaded) describeHolder(stage procedure.Stage) string {
-	post := cmp.Or(stage.Seat.Leader.Title(), m.seatRole(m.proc.SeatOf(stage, m.Case.InitiatorRole)).Title())
+func (loaded Loaded) describeHolder(stage procedure.Stage) string {
+	post := cmp.Or(stage.Seat.Leader.Title(), loaded.seatRole(loaded.proc.SeatOf(stage, loaded.Case.InitiatorRole)).Title())
 	if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Applicant }) {
 		return "申请人，可由" + post + "代办"
 	}
@@ -110,8 +110,8 @@ func (m Loaded) describeHolder(stage procedure.Stage) string {
 
 // listReferrals returns the conditional stages of g that follow t only by an answer which requires their condition, as the ruling
 // on an upheld objection does.
-func (m Loaded) listReferrals(t record.Task, g *procedure.Graph) (names []string) {
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) listReferrals(t record.Task, g *procedure.Graph) (names []string) {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	for _, option := range stage.Options {
 		if option.Requires == "" || len(option.Then) != 1 {
 			continue
@@ -127,16 +127,16 @@ func (m Loaded) listReferrals(t record.Task, g *procedure.Graph) (names []string
 // describeRemaining returns a clause on what else must end before the case does, if steps, which follow t, begin with its regular
 // end: the waits that run beside t, and the other open tasks. Before another step, it names the open tasks of t's group.
 // If nothing remains, it returns "".
-func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) string {
+func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) string {
 	if len(steps) == 0 || steps[0].Exception {
 		return ""
 	}
 	if steps[0].Kind != procedure.StepEnd {
-		return m.describeTasksBeside(t, steps[0])
+		return loaded.describeTasksBeside(t, steps[0])
 	}
 	var remaining []string
-	own := m.proc.Graph.StepOfStage(t.Stage)
-	for _, step := range m.proc.Graph.Steps {
+	own := loaded.proc.Graph.StepOfStage(t.Stage)
+	for _, step := range loaded.proc.Graph.Steps {
 		if own.Group != "" && step.Group == own.Group && step.Kind == procedure.StepWait {
 			remaining = append(remaining, "「"+step.Title+"」结束")
 		}
@@ -145,7 +145,7 @@ func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) st
 		endsWithOwn := o.ID == t.ID || o.Parent == t.ID || (t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set)
 		return o.Unfinished() && !o.Optional && !endsWithOwn && o.Stage != procedure.ConfirmationStage
 	}
-	if slices.ContainsFunc(m.Tasks, isAwaited) {
+	if slices.ContainsFunc(loaded.Tasks, isAwaited) {
 		remaining = append(remaining, "其他待办都办完")
 	}
 	if len(remaining) == 0 {
@@ -155,14 +155,14 @@ func (m Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) st
 }
 
 // describeTasksBeside returns a clause on the open tasks beside t for which the step next waits too, or "" if there are none.
-func (m Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep) string {
-	own := m.proc.Graph.StepOfStage(t.Stage)
+func (loaded Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep) string {
+	own := loaded.proc.Graph.StepOfStage(t.Stage)
 	if own.Group == "" || own.Group == next.Group {
 		return ""
 	}
 	var titles []string
-	for _, o := range m.Tasks {
-		step := m.proc.Graph.StepOfStage(o.Stage)
+	for _, o := range loaded.Tasks {
+		step := loaded.proc.Graph.StepOfStage(o.Stage)
 		isBeside := step != nil && step.ID != own.ID && step.Group == own.Group
 		if isBeside && o.Unfinished() && !o.Optional {
 			titles = record.AppendOnce(titles, "「"+o.Title+"」")
@@ -187,12 +187,12 @@ func joinWithPeriods(steps, periods []string) string {
 }
 
 // seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role that filed the case.
-func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
-	if seat.Where == procedure.AtFiler && m.Case.Filer().IsStaff() {
-		return m.Case.InitiatorRole
+func (loaded Loaded) seatRole(seat procedure.Seat) procedure.Role {
+	if seat.Where == procedure.AtFiler && loaded.Case.Filer().IsStaff() {
+		return loaded.Case.InitiatorRole
 	}
-	by := m.Case.InitiatorRole
-	if seat.Where == procedure.AtInitiator && seat.Role == m.proc.Initiator && slices.Contains(m.proc.Also, by) {
+	by := loaded.Case.InitiatorRole
+	if seat.Where == procedure.AtInitiator && seat.Role == loaded.proc.Initiator && slices.Contains(loaded.proc.Also, by) {
 		return by
 	}
 	return seat.Role
@@ -200,20 +200,20 @@ func (m Loaded) seatRole(seat procedure.Seat) procedure.Role {
 
 // describePeriod returns a clause on the time that a stage would have, such as «，5 个工作日内», or "" if that is not known. A stage on
 // a clock that has already started has only what is left of it.
-func (m Loaded) describePeriod(stage procedure.Stage) string {
+func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	if stage.Within == nil {
 		return ""
 	}
-	period, known := m.proc.Period(*stage.Within)
-	i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.Clock == stage.Clock })
+	period, known := loaded.proc.Period(*stage.Within)
+	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.Clock == stage.Clock })
 	switch {
 	case !known:
 		return ""
 	case i < 0:
 		return "，" + period.String() + "内"
-	case m.deadlines[i].State == "running":
-		return "，期限仍是" + m.deadlines[i].Deadline.Day.Seen(m.now)
-	case m.deadlines[i].State == "paused":
+	case loaded.deadlines[i].State == "running":
+		return "，期限仍是" + loaded.deadlines[i].Deadline.Day.Seen(loaded.now)
+	case loaded.deadlines[i].State == "paused":
 		return "，接着暂停以前的期限计时"
 	}
 	return ""
@@ -221,17 +221,17 @@ func (m Loaded) describePeriod(stage procedure.Stage) string {
 
 // describeFollowing returns the sentence on the steps of the graph that follow an answer. when is a clause that says what must happen first.
 // usually goes before the first step if the case may take another way.
-func (m Loaded) describeFollowing(when, usually string, steps []procedure.GraphStep) string {
+func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.GraphStep) string {
 	const named = 3
 	if len(steps) == 0 {
 		return "记入经过，办件的其他环节照常办理。"
 	}
 	onlyWaits := len(steps) == 2 && steps[0].Kind == procedure.StepWait && steps[1].Kind == procedure.StepEnd && !steps[1].Exception
-	if onlyWaits && m.proc.ExecutionName != "" {
+	if onlyWaits && loaded.proc.ExecutionName != "" {
 		return "下一步：" + when + usually + "不用再审批，" + steps[0].Title + "以后自动办结。"
 	}
 	var text strings.Builder
-	if certain := slices.IndexFunc(steps, m.cannotBeSkipped); certain > 1 {
+	if certain := slices.IndexFunc(steps, loaded.cannotBeSkipped); certain > 1 {
 		text.WriteString("视情况先经过" + steps[0].Title + "等环节，然后是")
 		steps = steps[certain:]
 	} else {
@@ -239,12 +239,12 @@ func (m Loaded) describeFollowing(when, usually string, steps []procedure.GraphS
 	}
 	for i, step := range steps[:min(named, len(steps))] {
 		if i > 0 {
-			text.WriteString(m.conjunction(steps[i-1], step))
+			text.WriteString(loaded.conjunction(steps[i-1], step))
 		}
 		switch {
 		case step.Kind == procedure.StepEnd && step.Title != "办结":
 			text.WriteString("到此结束（" + step.Title + "）")
-		case step.When != "" && m.proc.Definition == "": // a definition's conditions are worded for its designer
+		case step.When != "" && loaded.proc.Definition == "": // a definition's conditions are worded for its designer
 			text.WriteString(step.Title + "（" + step.When + "）")
 		case step.When != "" && len(steps) > 1:
 			text.WriteString(step.Title + "（视情况）")
@@ -261,14 +261,14 @@ func (m Loaded) describeFollowing(when, usually string, steps []procedure.GraphS
 }
 
 // cannotBeSkipped reports whether every case that comes to a step takes it.
-func (m Loaded) cannotBeSkipped(step procedure.GraphStep) bool {
+func (loaded Loaded) cannotBeSkipped(step procedure.GraphStep) bool {
 	passes := func(e procedure.GraphEdge) bool { return e.From == step.ID && e.Passes }
-	return step.Group != "" || (step.When == "" && !slices.ContainsFunc(m.proc.Graph.Edges, passes))
+	return step.Group != "" || (step.When == "" && !slices.ContainsFunc(loaded.proc.Graph.Edges, passes))
 }
 
 // conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or exclude each other.
-func (m Loaded) conjunction(first, second procedure.GraphStep) string {
-	follows := slices.ContainsFunc(m.proc.Graph.Edges, func(e procedure.GraphEdge) bool { return e.From == first.ID && e.To == second.ID })
+func (loaded Loaded) conjunction(first, second procedure.GraphStep) string {
+	follows := slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool { return e.From == first.ID && e.To == second.ID })
 	switch {
 	case first.Group != "" && first.Group == second.Group:
 		return "、"
@@ -279,9 +279,9 @@ func (m Loaded) conjunction(first, second procedure.GraphStep) string {
 }
 
 // hasDetour reports whether the facts of a case may lead from a task to another step, whatever its answer.
-func (m Loaded) hasDetour(t record.Task) bool {
-	from := m.proc.Graph.StepOfStage(t.Stage)
-	return from != nil && slices.ContainsFunc(m.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+func (loaded Loaded) hasDetour(t record.Task) bool {
+	from := loaded.proc.Graph.StepOfStage(t.Stage)
+	return from != nil && slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
 		return isDetour(e, from)
 	})
 }
@@ -292,14 +292,14 @@ func isDetour(e procedure.GraphEdge, from *procedure.GraphStep) bool {
 
 // nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as 同意 and only one
 // step can follow. Otherwise it returns "".
-func (m Loaded) nameConsequence(option procedure.Option, t record.Task) string {
+func (loaded Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	const longestVerdict = 4
 	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
-	steps := m.proc.Graph.Following(t.Stage, option.Answer)
+	steps := loaded.proc.Graph.Following(t.Stage, option.Answer)
 	switch {
-	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, m.hasDetour(t):
+	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, loaded.hasDetour(t):
 		return ""
-	case m.describeRemaining(t, steps) != "":
+	case loaded.describeRemaining(t, steps) != "":
 		return ""
 	case steps[0].Kind == procedure.StepEnd:
 		return option.Label + "，结束办件"

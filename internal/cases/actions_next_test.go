@@ -14,7 +14,7 @@ import (
 
 func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	t.Parallel()
-	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
 		Steps: []procedure.GraphStep{
 			{ID: "review", Stages: []string{"review"}}, {ID: "pay", Kind: procedure.StepTask, Title: "发放", Who: "街道社区办"},
 			{ID: "end", Kind: procedure.StepEnd, Title: "不予发放"},
@@ -26,23 +26,23 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	}}}
 	task := record.Task{Stage: "review"}
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}
-	require.Equal(t, "下一步：发放（街道社区办）。", m.describeNextStep(agree, task))
-	require.Equal(t, "同意，转入发放", m.nameConsequence(agree, task))
-	require.Equal(t, "不同意，结束办件", m.nameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
-	require.Empty(t, m.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
+	require.Equal(t, "下一步：发放（街道社区办）。", loaded.describeNextStep(agree, task))
+	require.Equal(t, "同意，转入发放", loaded.nameConsequence(agree, task))
+	require.Equal(t, "不同意，结束办件", loaded.nameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
+	require.Empty(t, loaded.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
 
-	m.proc.Graph.Edges = append(m.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
-	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能是到此结束（不予发放）。", m.describeNextStep(agree, task))
-	require.Empty(t, m.nameConsequence(agree, task))
+	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
+	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能是到此结束（不予发放）。", loaded.describeNextStep(agree, task))
+	require.Empty(t, loaded.nameConsequence(agree, task))
 
-	m.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
+	loaded.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
 	agree.Then = []string{"pay"}
-	require.Contains(t, m.describeNextStep(agree, task), "一般是发放", "a stage that the answer names is no more certain")
+	require.Contains(t, loaded.describeNextStep(agree, task), "一般是发放", "a stage that the answer names is no more certain")
 }
 
 func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 	t.Parallel()
-	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
 		Steps: []procedure.GraphStep{
 			{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另造名单的"},
 			{ID: "roll", Title: "选民名单", When: "另造名单的"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
@@ -52,13 +52,13 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 			{From: "register", To: "roll", Passes: true}, {From: "roll", To: "end", Passes: true},
 		},
 	}}}
-	said := m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
+	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。", said)
 
 	detour := procedure.GraphEdge{From: "scheme", To: "scheme", Label: "人数不够", AnyAnswer: true}
-	m.proc.Graph.Steps[0].Title = "方案"
-	m.proc.Graph.Edges = append(m.proc.Graph.Edges, detour)
-	said = m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
+	loaded.proc.Graph.Steps[0].Title = "方案"
+	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges, detour)
+	said = loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。也可能是方案（人数不够）。", said)
 }
 
@@ -73,48 +73,48 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 	t.Parallel()
 	report := procedure.Option{Answer: procedure.Report, Label: "报送"}
 	own := record.Task{ID: "1", Stage: "progress", State: record.TaskOpen}
-	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
 		Steps: []procedure.GraphStep{
 			{ID: "progress", Stages: []string{"progress"}, Group: "work"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
 		},
 		Edges: []procedure.GraphEdge{{From: "progress", To: "end", Answers: []procedure.Answer{procedure.Report}}},
 	}}}
-	m.Tasks = []record.Task{own}
-	require.Equal(t, "下一步：办结。", m.describeNextStep(report, own))
+	loaded.Tasks = []record.Task{own}
+	require.Equal(t, "下一步：办结。", loaded.describeNextStep(report, own))
 
-	m.Tasks = append(m.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
-	m.proc.Graph.Steps = append(m.proc.Graph.Steps, procedure.GraphStep{Kind: procedure.StepWait, Title: "执行期", Group: "work"})
-	require.Equal(t, "下一步：等「执行期」结束、其他待办都办完以后，办结。", m.describeNextStep(report, own))
-	require.Empty(t, m.nameConsequence(report, own))
+	loaded.Tasks = append(loaded.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
+	loaded.proc.Graph.Steps = append(loaded.proc.Graph.Steps, procedure.GraphStep{Kind: procedure.StepWait, Title: "执行期", Group: "work"})
+	require.Equal(t, "下一步：等「执行期」结束、其他待办都办完以后，办结。", loaded.describeNextStep(report, own))
+	require.Empty(t, loaded.nameConsequence(report, own))
 }
 
 func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 	t.Parallel()
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意"}
-	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
 		Steps: []procedure.GraphStep{
 			{ID: "fire", Stages: []string{"fire"}, Group: "joint"}, {ID: "site", Stages: []string{"site"}, Group: "joint"}, {ID: "works", Title: "施工"},
 		},
 		Edges: []procedure.GraphEdge{{From: "fire", To: "works", Answers: []procedure.Answer{procedure.Agree}}},
 	}}}
-	m.Tasks = []record.Task{{Stage: "fire", State: record.TaskOpen}, {Stage: "site", Title: "城管审查", State: record.TaskOpen}}
-	require.Empty(t, m.nameConsequence(agree, m.Tasks[0]))
-	require.Equal(t, "下一步：等「城管审查」也办完以后，施工。", m.describeNextStep(agree, m.Tasks[0]))
+	loaded.Tasks = []record.Task{{Stage: "fire", State: record.TaskOpen}, {Stage: "site", Title: "城管审查", State: record.TaskOpen}}
+	require.Empty(t, loaded.nameConsequence(agree, loaded.Tasks[0]))
+	require.Equal(t, "下一步：等「城管审查」也办完以后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
 
-	m.Tasks[1].State = record.TaskDone
-	require.Equal(t, "同意，转入施工", m.nameConsequence(agree, m.Tasks[0]))
+	loaded.Tasks[1].State = record.TaskDone
+	require.Equal(t, "同意，转入施工", loaded.nameConsequence(agree, loaded.Tasks[0]))
 }
 
 func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	t.Parallel()
 	agree := []procedure.Answer{procedure.Agree}
-	m := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
+	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
 		Steps: []procedure.GraphStep{
 			{ID: "check", Stages: []string{"check"}}, {ID: "low", Title: "副主任审批", When: "500 元以下"}, {ID: "high", Title: "主任审批", When: "超过 500 元"},
 		},
 		Edges: []procedure.GraphEdge{{From: "check", To: "low", Answers: agree}, {From: "check", To: "high", Answers: agree}},
 	}}}
-	said := m.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
+	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
 	require.Equal(t, "下一步：副主任审批（500 元以下），或者主任审批（超过 500 元）。", said)
 }
 
@@ -126,9 +126,9 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 	isLarge := graph.Facts(func(f struct{ Large bool }) bool { return f.Large })
 	g := graph.New(graph.Step(check), graph.Step(head).When("大额的", isLarge), graph.End())
 	hint := func(facts string) string {
-		m := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
-		m.branches = newCaseBranches(g, procedure.Filing{Facts: []byte(facts)})
-		return m.describeNextStep(agree, record.Task{Stage: check.Name})
+		loaded := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
+		loaded.branches = newCaseBranches(g, procedure.Filing{Facts: []byte(facts)})
+		return loaded.describeNextStep(agree, record.Task{Stage: check.Name})
 	}
 	require.Contains(t, hint(`{"large": true}`), head.Title)
 	require.Equal(t, "下一步：办结。", hint(`{}`))
@@ -138,20 +138,20 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 
 func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 	t.Parallel()
-	m := Loaded{proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
-	m.proc.Definition = "1"
+	loaded := Loaded{proc: procedure.Procedure{ExecutionName: "已准假", Graph: &procedure.Graph{}}}
+	loaded.proc.Definition = "1"
 	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
-	require.Equal(t, "下一步：审批（主任）。", m.describeFollowing("", "", []procedure.GraphStep{head}))
+	require.Equal(t, "下一步：审批（主任）。", loaded.describeFollowing("", "", []procedure.GraphStep{head}))
 	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, {Kind: procedure.StepEnd, Title: "办结"}}
-	require.Equal(t, "下一步：不用再审批，假期结束以后自动办结。", m.describeFollowing("", "", rest))
+	require.Equal(t, "下一步：不用再审批，假期结束以后自动办结。", loaded.describeFollowing("", "", rest))
 }
 
 func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 	t.Parallel()
-	m := Loaded{proc: consent.Procedure()}
+	loaded := Loaded{proc: consent.Procedure()}
 	hint := func(answer procedure.Answer) string {
 		option, _ := consent.Settle.Option(answer)
-		return m.describeNextStep(option, record.Task{Stage: consent.Settle.Name})
+		return loaded.describeNextStep(option, record.Task{Stage: consent.Settle.Name})
 	}
 	require.NotContains(t, hint(procedure.Submit), "认定表决效力")
 	require.Contains(t, hint(consent.Refer), "下一步：认定表决效力")
@@ -159,8 +159,8 @@ func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {
 
 func TestASupplementIsTheResidentsOwn(t *testing.T) {
 	t.Parallel()
-	m := Loaded{proc: flow.Template("lift").Expand().Procedure()}
-	stage, _ := m.proc.Stage("screen")
+	loaded := Loaded{proc: flow.Template("lift").Expand().Procedure()}
+	stage, _ := loaded.proc.Stage("screen")
 	option, _ := stage.Option(flow.AskSupplement)
-	require.Contains(t, m.describeNextStep(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")
+	require.Contains(t, loaded.describeNextStep(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")
 }

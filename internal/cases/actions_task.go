@@ -10,15 +10,15 @@ import (
 )
 
 // operatorAction returns an operator's action on a task, which requires an opinion as its reason. next says what follows it.
-func (m Loaded) operatorAction(t record.Task, action procedure.Action, next string) Action {
+func (loaded Loaded) operatorAction(t record.Task, action procedure.Action, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
-	return m.authorize(o, m.actorForTask(t))
+	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
-func (m Loaded) escalateAction(t record.Task) Action {
-	o := m.operatorAction(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
-	if h, read := m.superiors[t.ID]; read && h.Unit == "" {
-		stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) escalateAction(t record.Task) Action {
+	o := loaded.operatorAction(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
+	if h, read := loaded.superiors[t.ID]; read && h.Unit == "" {
+		stage, _ := loaded.proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
 		return o.withRefusal(procedure.Conflictf("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
 	}
@@ -26,27 +26,27 @@ func (m Loaded) escalateAction(t record.Task) Action {
 }
 
 // loadSuperiors returns, by task id, the posts to which open tasks can be escalated. It returns nil unless the user is an operator.
-func (s *Service) loadSuperiors(ctx context.Context, m Loaded) (map[string]procedure.Holder, error) {
-	if !m.who.Has(procedure.Operator) {
+func (s *Service) loadSuperiors(ctx context.Context, loaded Loaded) (map[string]procedure.Holder, error) {
+	if !loaded.who.Has(procedure.Operator) {
 		return nil, nil
 	}
-	return s.Reader.Superiors(ctx, m.proc, record.Desk{Case: m.Case, Tasks: m.Tasks}, s.Clock.Today())
+	return s.Reader.Superiors(ctx, loaded.proc, record.Desk{Case: loaded.Case, Tasks: loaded.Tasks}, s.Clock.Today())
 }
 
-func (m Loaded) extendAction(t record.Task) Action {
-	o := m.operatorAction(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
-	i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "running" })
+func (loaded Loaded) extendAction(t record.Task) Action {
+	o := loaded.operatorAction(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
+	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "running" })
 	if i >= 0 {
-		period := m.deadlines[i].Deadline.Rule.Period
+		period := loaded.deadlines[i].Deadline.Rule.Period
 		o.Needs.Days, o.Needs.Period = period.N, period.String()
 	}
 	return o
 }
 
-func (m Loaded) sendBackAction(t record.Task) Action {
-	o := m.operatorAction(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
-	o.Danger, o.Needs.ReturnTo = true, m.returnTargets(t)
-	return o.withRefusal(m.checkImpartial())
+func (loaded Loaded) sendBackAction(t record.Task) Action {
+	o := loaded.operatorAction(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
+	o.Danger, o.Needs.ReturnTo = true, loaded.returnTargets(t)
+	return o.withRefusal(loaded.checkImpartial())
 }
 
 var reassignHints = map[procedure.Action]string{
@@ -57,19 +57,19 @@ var reassignHints = map[procedure.Action]string{
 }
 
 // reassignAction returns the action that transfers or delegates a task or adds a signer. note is appended to its next-step hint.
-func (m Loaded) reassignAction(t record.Task, action procedure.Action, note string) Action {
+func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = reassignHints[action]
-	if action == procedure.ActTransfer && m.who.Has(procedure.Operator) && !m.holdsTask(t) {
+	if action == procedure.ActTransfer && loaded.who.Has(procedure.Operator) && !loaded.holdsTask(t) {
 		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
 	}
 	o.Next += note
-	return m.authorize(o, m.actorForTask(t))
+	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
-func (m Loaded) removeSignerAction(t record.Task) Action {
-	o := m.authorize(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, m.actorForTask(t))
-	for _, other := range m.Tasks {
+func (loaded Loaded) removeSignerAction(t record.Task) Action {
+	o := loaded.authorize(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, loaded.actorForTask(t))
+	for _, other := range loaded.Tasks {
 		if o.Allowed && other.Parent == t.ID && other.Unfinished() {
 			o.Needs.Removable = append(o.Needs.Removable, TaskRef{Task: other.ID, Title: other.Holder.Title() + " " + other.Title})
 		}
@@ -77,26 +77,26 @@ func (m Loaded) removeSignerAction(t record.Task) Action {
 	return o
 }
 
-func (m Loaded) takeBackAction(t record.Task) Action {
+func (loaded Loaded) takeBackAction(t record.Task) Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActTakeBack, Task: t.ID, Label: procedure.ActTakeBack.Title(), Next: "下一步：待办回到您这里，重新决定。"}}
-	return m.authorize(o, m.actorForTask(t))
+	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
-func (m Loaded) urgeAction(t record.Task) Action {
+func (loaded Loaded) urgeAction(t record.Task) Action {
 	o := Action{ActionView: ActionView{Action: procedure.ActUrge, Task: t.ID, Label: procedure.ActUrge.Title(), Next: "下一步：提醒" + t.Holder.Title() + "，并记录送达。"}}
-	return m.authorize(o, m.actorForTask(t))
+	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
 // otherTasksToUrge returns the ids of the other open tasks of t's stage whose holders the user may urge now.
-func (m Loaded) otherTasksToUrge(t record.Task) (ids []string) {
-	for _, o := range m.Tasks {
-		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && m.urgeAction(o).Allowed {
+func (loaded Loaded) otherTasksToUrge(t record.Task) (ids []string) {
+	for _, o := range loaded.Tasks {
+		if o.ID != t.ID && o.Stage == t.Stage && o.State == record.TaskOpen && loaded.urgeAction(o).Allowed {
 			ids = append(ids, o.ID)
 		}
 	}
 	return ids
 }
 
-func (m Loaded) markReadAction(t record.Task) Action {
-	return m.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, m.actorForTask(t))
+func (loaded Loaded) markReadAction(t record.Task) Action {
+	return loaded.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, loaded.actorForTask(t))
 }

@@ -139,9 +139,9 @@ func TestActions(t *testing.T) {
 			if c.state == "" {
 				c.state = procedure.Running
 			}
-			m := Loaded{who: c.who, now: later, proc: casestest.Procedure(), Case: record.Case{Number: "n", Kind: "admission", Unit: "XW-TJ", UnitName: "区统计局", State: c.state},
+			loaded := Loaded{who: c.who, now: later, proc: casestest.Procedure(), Case: record.Case{Number: "n", Kind: "admission", Unit: "XW-TJ", UnitName: "区统计局", State: c.state},
 				Tasks: append([]record.Task{c.task}, c.others...), stages: stages, deadlines: c.clocks}
-			o, err := FindAction(append(m.TaskActions(c.task), m.CaseActions()...), c.action, c.answer)
+			o, err := FindAction(append(loaded.TaskActions(c.task), loaded.CaseActions()...), c.action, c.answer)
 			require.NoError(t, err)
 			require.Equal(t, c.code == "", o.Allowed, o.WhyNot)
 			require.Regexp(t, `\p{Han}`, o.Label)
@@ -160,11 +160,11 @@ func TestAHelperDoesNotDecide(t *testing.T) {
 	t.Parallel()
 	owner := procedure.Holder{Unit: "XW-SF", Role: procedure.AdmissionMember}
 	task := record.Task{ID: "t1", State: record.TaskOpen, Holder: procedure.Holder{User: "li"}, Options: casestest.Options(), Owner: &owner}
-	m := Loaded{who: &access.Principal{User: record.User{ID: "li"}}, Case: record.Case{State: procedure.Running}, Tasks: []record.Task{task}}
-	_, err := FindAction(m.TaskActions(task), procedure.ActAnswer, procedure.Agree)
+	loaded := Loaded{who: &access.Principal{User: record.User{ID: "li"}}, Case: record.Case{State: procedure.Running}, Tasks: []record.Task{task}}
+	_, err := FindAction(loaded.TaskActions(task), procedure.ActAnswer, procedure.Agree)
 	require.ErrorContains(t, err, "answer.unknown")
 	task.Owner = nil
-	_, err = FindAction(m.TaskActions(task), procedure.ActAnswer, procedure.Agree)
+	_, err = FindAction(loaded.TaskActions(task), procedure.ActAnswer, procedure.Agree)
 	require.NoError(t, err, "the owner decides")
 }
 
@@ -172,11 +172,11 @@ func TestAHelperDoesNotDecide(t *testing.T) {
 func TestNextIsWhoeverStarted(t *testing.T) {
 	t.Parallel()
 	for by, title := range map[procedure.Role]string{procedure.OwnersCommittee: "业委会主任", procedure.CommunityDirector: "社区主任", "": "社区主任"} {
-		m := Loaded{proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
-		require.Equal(t, "下一步：核定清册（"+title+"）。", m.describeNextStep(consent.Advice.Options[0], record.Task{}))
-		require.Contains(t, m.describeNextStep(consent.Advice.Options[1], record.Task{}), "到此为止")
-		require.Contains(t, m.describeNextStep(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}), "下一步：核定清册")
-		require.Contains(t, m.describeNextStep(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
+		loaded := Loaded{proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
+		require.Equal(t, "下一步：核定清册（"+title+"）。", loaded.describeNextStep(consent.Advice.Options[0], record.Task{}))
+		require.Contains(t, loaded.describeNextStep(consent.Advice.Options[1], record.Task{}), "到此为止")
+		require.Contains(t, loaded.describeNextStep(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}), "下一步：核定清册")
+		require.Contains(t, loaded.describeNextStep(consent.Count.Options[0], record.Task{}), "居务监督委员会主任")
 	}
 	require.Equal(t, "下一步：办结。", Loaded{}.describeNextStep(procedure.Option{Effect: procedure.Forward, Last: true}, record.Task{}))
 }

@@ -12,20 +12,20 @@ import (
 // This file chooses the post in which a person with several posts acts.
 
 // chooseActor returns the command's actor or, if the command is forbidden to that post, the user in another post that may perform it.
-func (m Loaded) chooseActor(c procedure.Command) procedure.Actor {
+func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 	first := c.Actor
 	permitted := func(by procedure.Actor) bool {
 		c.Actor = by
-		no := m.snapshot.May(c)
+		no := loaded.snapshot.May(c)
 		if no == nil {
-			no = m.requirePost(c)
+			no = loaded.requirePost(c)
 		}
 		return no == nil || no.Kind != procedure.Forbidden
 	}
-	if (len(m.who.Posts) < 2 && first.For == "") || permitted(first) {
+	if (len(loaded.who.Posts) < 2 && first.For == "") || permitted(first) {
 		return first
 	}
-	for _, by := range m.who.Actors() {
+	for _, by := range loaded.who.Actors() {
 		if permitted(by) {
 			return by
 		}
@@ -34,8 +34,8 @@ func (m Loaded) chooseActor(c procedure.Command) procedure.Actor {
 }
 
 // contextWithActor returns a context whose principal has the actor's post as the active one.
-func (m Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
-	return access.NewContext(ctx, m.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Carries(by.Role) }))
+func (loaded Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
+	return access.NewContext(ctx, loaded.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Carries(by.Role) }))
 }
 
 // Starters returns a copy of who for each unit in which who may start p, active in a post that may, the present active post first. If

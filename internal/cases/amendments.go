@@ -10,53 +10,53 @@ import (
 	"gongzhi/procedure"
 )
 
-// loadAmendmentState returns m with amendState loaded (waits, rule pack figures, units), or unchanged if the case cannot be amended.
-func (s *Service) loadAmendmentState(ctx context.Context, m Loaded) (Loaded, error) {
-	amendments := m.proc.Amendments()
-	if len(amendments) == 0 || !m.Case.State.Open() {
-		return m, nil
+// loadAmendmentState returns the case with amendState loaded (waits, rule pack figures, units), or unchanged if the case cannot be amended.
+func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded, error) {
+	amendments := loaded.proc.Amendments()
+	if len(amendments) == 0 || !loaded.Case.State.Open() {
+		return loaded, nil
 	}
 	var err error
-	if m.amendState.waits, err = s.Lists.OpenWaits(ctx, []string{m.Case.Number}); err != nil {
-		return m, err
+	if loaded.amendState.waits, err = s.Lists.OpenWaits(ctx, []string{loaded.Case.Number}); err != nil {
+		return loaded, err
 	}
-	if m.amendState.ruledOut, err = s.findRuledOutAmendments(ctx, m); err != nil {
-		return m, err
+	if loaded.amendState.ruledOut, err = s.findRuledOutAmendments(ctx, loaded); err != nil {
+		return loaded, err
 	}
-	units := m.who.Units()
+	units := loaded.who.Units()
 	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets }) {
-		filing, err := s.Filed(ctx, m.Case.Number)
+		filing, err := s.Filed(ctx, loaded.Case.Number)
 		if err != nil {
-			return m, err
+			return loaded, err
 		}
 		var facts struct{ Community string }
 		_ = json.Unmarshal(filing.Facts, &facts) // other cases are not about one community
-		m.amendState.figures, m.amendState.street = filing.Figures, units[units[facts.Community].Parent]
+		loaded.amendState.figures, loaded.amendState.street = filing.Figures, units[units[facts.Community].Parent]
 	}
-	if filer := units[m.Case.Unit]; filer.Level == procedure.Community {
-		m.amendState.filersStreet = filer.Parent
+	if filer := units[loaded.Case.Unit]; filer.Level == procedure.Community {
+		loaded.amendState.filersStreet = filer.Parent
 	}
-	codes := []string{m.Case.Unit}
-	for _, t := range m.Tasks {
-		codes = append(codes, assignedPost(m.Tasks, t).Unit) // being handed a task makes nobody a decider
+	codes := []string{loaded.Case.Unit}
+	for _, t := range loaded.Tasks {
+		codes = append(codes, assignedPost(loaded.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
-	m.amendState.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
+	loaded.amendState.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
 	for _, code := range codes {
 		above := strings.Split(strings.Trim(units[code].Path, "/"), "/")
-		m.amendState.units = record.AppendOnce(m.amendState.units, above...)
+		loaded.amendState.units = record.AppendOnce(loaded.amendState.units, above...)
 	}
-	m.amendState.standIns, err = s.findStandIns(ctx, m)
-	return m, err
+	loaded.amendState.standIns, err = s.findStandIns(ctx, loaded)
+	return loaded, err
 }
 
 // findRuledOutAmendments returns, by stage, the intake's refusals of the answer that makes an amendment.
-func (s *Service) findRuledOutAmendments(ctx context.Context, m Loaded) (map[string]*procedure.Error, error) {
-	refuse, ruledOut := s.Intakes[m.Case.Kind].RefusedAnswers, map[string]*procedure.Error{}
+func (s *Service) findRuledOutAmendments(ctx context.Context, loaded Loaded) (map[string]*procedure.Error, error) {
+	refuse, ruledOut := s.Intakes[loaded.Case.Kind].RefusedAnswers, map[string]*procedure.Error{}
 	if refuse == nil {
 		return nil, nil
 	}
-	for _, stage := range m.proc.Amendments() {
-		refused, err := refuse(ctx, m.Case.Number, stage.Name, m.now)
+	for _, stage := range loaded.proc.Amendments() {
+		refused, err := refuse(ctx, loaded.Case.Number, stage.Name, loaded.now)
 		if err != nil {
 			return nil, err
 		}
@@ -93,64 +93,64 @@ func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 }
 
 // amendmentActions returns an action for each amendment of the procedure, refused unless the user holds the deciding post.
-func (m Loaded) amendmentActions() (actions []Action) {
-	for _, stage := range m.proc.Amendments() {
+func (loaded Loaded) amendmentActions() (actions []Action) {
+	for _, stage := range loaded.proc.Amendments() {
 		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title, Replaced: stage.Amends.Replaced,
 			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
-		by := m.amendmentActor(stage.Name)
-		seat, snapshot := stage.DeciderFor(m.amendState.figures, by.Role), *m.snapshot
-		snapshot.Units = m.amendState.decidingUnits(seat)
+		by := loaded.amendmentActor(stage.Name)
+		seat, snapshot := stage.DeciderFor(loaded.amendState.figures, by.Role), *loaded.snapshot
+		snapshot.Units = loaded.amendState.decidingUnits(seat)
 		c := procedure.Command{Action: o.Action, Stage: o.Stage, Actor: by}
 		no := snapshot.May(c)
-		if by.Role.StandsInFor(seat.Role) && by != m.amendState.standIns[stage.Name] {
+		if by.Role.StandsInFor(seat.Role) && by != loaded.amendState.standIns[stage.Name] {
 			no = procedure.NotDecider(stage, seat)
 		}
 		o.Irrelevant = stage.Amends.Executing && no != nil
-		street := m.amendState.street.Name
+		street := loaded.amendState.street.Name
 		if no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
 		}
-		actions = append(actions, o.withRefusal(no).withRefusal(m.requirePost(c)).withRefusal(m.amendState.ruledOut[stage.Name]))
+		actions = append(actions, o.withRefusal(no).withRefusal(loaded.requirePost(c)).withRefusal(loaded.amendState.ruledOut[stage.Name]))
 	}
 	return actions
 }
 
-func (m Loaded) findAmendmentAction(stage string) (Action, error) {
-	actions := m.withSnapshot().amendmentActions()
+func (loaded Loaded) findAmendmentAction(stage string) (Action, error) {
+	actions := loaded.withSnapshot().amendmentActions()
 	i := slices.IndexFunc(actions, func(o Action) bool { return o.Stage == stage })
 	if i < 0 {
-		return Action{}, procedure.NoAmendment(m.proc)
+		return Action{}, procedure.NoAmendment(loaded.proc)
 	}
 	return actions[i], nil
 }
 
 // amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible, otherwise in the active one.
-func (m Loaded) amendmentActor(name string) procedure.Actor {
-	stage, _ := m.proc.Stage(name)
-	if by, isFiler := m.applicantActor(); isFiler && stage.Seat.Where == procedure.AtFiler {
+func (loaded Loaded) amendmentActor(name string) procedure.Actor {
+	stage, _ := loaded.proc.Stage(name)
+	if by, isFiler := loaded.applicantActor(); isFiler && stage.Seat.Where == procedure.AtFiler {
 		return by
 	}
-	for _, seat := range append([]procedure.Seat{stage.Decider(m.amendState.figures)}, stage.Amends.Also...) {
-		for _, unit := range m.amendState.decidingUnits(seat) {
-			if a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, m.Case.Kind); ok {
+	for _, seat := range append([]procedure.Seat{stage.Decider(loaded.amendState.figures)}, stage.Amends.Also...) {
+		for _, unit := range loaded.amendState.decidingUnits(seat) {
+			if a, ok := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, loaded.Case.Kind); ok {
 				return a
 			}
-			a, ok := m.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, m.Case.Kind)
+			a, ok := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: stage.Fallback}, loaded.Case.Kind)
 			if ok && stage.Fallback != "" {
 				return a
 			}
 		}
 	}
-	if head, standsIn := m.amendState.standIns[name]; standsIn {
+	if head, standsIn := loaded.amendState.standIns[name]; standsIn {
 		return head
 	}
 	if stage.Amends.ByAgent {
-		a, ok := m.who.ActorFor(procedure.Holder{Unit: m.Case.Unit, Role: procedure.PurchaseAgent}, m.Case.Kind)
+		a, ok := loaded.who.ActorFor(procedure.Holder{Unit: loaded.Case.Unit, Role: procedure.PurchaseAgent}, loaded.Case.Kind)
 		if ok {
 			return a
 		}
 	}
-	return m.who.Actor()
+	return loaded.who.Actor()
 }
 
 // findOpenTask returns the id of a stage's first unfinished task, or "". It skips the tasks that users have added to the stage.

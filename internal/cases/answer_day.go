@@ -26,56 +26,56 @@ type HappenedInput struct {
 const earlierDayHint = "这一步已经按时办过、只是没有及时登记的，请填写「实际办理日期」，由上级确认。"
 
 // actTime returns the time for which an answer is checked: its earlier day, or else now.
-func (m Loaded) actTime() time.Time {
-	if m.happened != nil {
-		return m.happened.Time()
+func (loaded Loaded) actTime() time.Time {
+	if loaded.happened != nil {
+		return loaded.happened.Time()
 	}
-	return m.now
+	return loaded.now
 }
 
 // earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is zero if the
 // answer can have no day but today.
-func (m Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	day := cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt))
 	isReport := t.Set.Period != "" // it is handed in here
-	if !m.proc.AllowsEarlierDay(stage, option) || !isDecidingTask(t) || isReport || !day.Before(calendar.DateOf(m.now)) {
+	if !loaded.proc.AllowsEarlierDay(stage, option) || !isDecidingTask(t) || isReport || !day.Before(calendar.DateOf(loaded.now)) {
 		return calendar.Date{}
 	}
 	return day
 }
 
 // earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.
-func (m Loaded) earliestDayOfTask(t record.Task, answer procedure.Answer) (day calendar.Date) {
+func (loaded Loaded) earliestDayOfTask(t record.Task, answer procedure.Answer) (day calendar.Date) {
 	for _, option := range t.Answers() {
 		if answer == procedure.NoAnswer || answer == option.Answer {
-			day = cmp.Or(day, m.earliestDay(t, option))
+			day = cmp.Or(day, loaded.earliestDay(t, option))
 		}
 	}
 	return day
 }
 
-// withEarlierDay returns m for an answer to t that happened on the day in names. It refuses a day that the answer cannot have.
-func (m Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *HappenedInput) (Loaded, error) {
+// withEarlierDay returns loaded for an answer to t that happened on the day in names. It refuses a day that the answer cannot have.
+func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *HappenedInput) (Loaded, error) {
 	if in == nil {
-		return m, nil
+		return loaded, nil
 	}
 	day, err := calendar.ParseDate(in.Day)
-	today, earliest := calendar.DateOf(m.now), m.earliestDayOfTask(t, answer)
+	today, earliest := calendar.DateOf(loaded.now), loaded.earliestDayOfTask(t, answer)
 	switch {
 	case err != nil:
-		return m, errHappened("day", "「实际办理日期」请写成 2026-10-26 的样子。")
+		return loaded, errHappened("day", "「实际办理日期」请写成 2026-10-26 的样子。")
 	case day == today:
-		return m, nil
+		return loaded, nil
 	case day.After(today):
-		return m, errHappened("day", "「实际办理日期」不能晚于今天。")
+		return loaded, errHappened("day", "「实际办理日期」不能晚于今天。")
 	case earliest.IsZero():
-		return m, errHappened("day", "这一步不能填写更早的日期：它是在平台上办理的，或者今天才到这一步。")
+		return loaded, errHappened("day", "这一步不能填写更早的日期：它是在平台上办理的，或者今天才到这一步。")
 	case day.Before(earliest):
-		return m, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件那一天才到这一步。")
+		return loaded, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件那一天才到这一步。")
 	}
-	m.happened = &procedure.Happened{Day: day}
-	return m, nil
+	loaded.happened = &procedure.Happened{Day: day}
+	return loaded, nil
 }
 
 func errHappened(field, message string) *procedure.Error {
@@ -85,16 +85,16 @@ func errHappened(field, message string) *procedure.Error {
 }
 
 // withBlocker returns the answer o, refused by b unless it happened by b.LastDay.
-func (m Loaded) withBlocker(o Action, b Blocker) Action {
+func (loaded Loaded) withBlocker(o Action, b Blocker) Action {
 	earliest := o.Needs.EarliestDay
 	if b.LastDay.IsZero() || earliest.IsZero() || earliest.After(b.LastDay) {
 		return o.withRefusal(b.Why)
 	}
 	o.Needs.EarlierOnly = true
-	if m.happened != nil && m.happened.Day.After(b.LastDay) {
+	if loaded.happened != nil && loaded.happened.Day.After(b.LastDay) {
 		return o.withRefusal(b.Why)
 	}
-	if m.happened != nil {
+	if loaded.happened != nil {
 		return o
 	}
 	hinted := *b.Why
@@ -103,14 +103,14 @@ func (m Loaded) withBlocker(o Action, b Blocker) Action {
 }
 
 // checkFormOfTask is checkEditedForm, with earlierDayHint added to the first blocking finding that an earlier day would avoid.
-func (s *Service) checkFormOfTask(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
-	c, err := s.checkEditedForm(ctx, m, t, sent)
-	earliest := m.earliestDayOfTask(t, procedure.NoAnswer)
-	if err != nil || c.check.OK || m.happened != nil || earliest.IsZero() {
+func (s *Service) checkFormOfTask(ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
+	c, err := s.checkEditedForm(ctx, loaded, t, sent)
+	earliest := loaded.earliestDayOfTask(t, procedure.NoAnswer)
+	if err != nil || c.check.OK || loaded.happened != nil || earliest.IsZero() {
 		return c, err
 	}
-	m.happened = &procedure.Happened{Day: earliest}
-	then, err := s.checkEditedForm(ctx, m, t, sent)
+	loaded.happened = &procedure.Happened{Day: earliest}
+	then, err := s.checkEditedForm(ctx, loaded, t, sent)
 	if procedure.AsError(err) != nil { // that day is no way out
 		return c, nil
 	}
@@ -123,18 +123,20 @@ func (s *Service) checkFormOfTask(ctx context.Context, m Loaded, t record.Task, 
 
 // addEarlierDay puts the earlier day of the valid answer b, if it has one, into a. It names the superior as confirmer if the answer
 // would be late or refused today.
-func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b TaskAction, a *Prepared) error {
-	if m.happened == nil {
+func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Task, b TaskAction, a *Prepared) error {
+	if loaded.happened == nil {
 		return nil
 	}
-	a.Command.Happened, a.Input.lateReason = m.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
+	a.Command.Happened, a.Input.lateReason = loaded.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
 	if a.Input.lateReason == "" {
 		return errHappened("reason", "请写明没有及时登记的原因。")
 	}
-	meetsPassed := func(due *time.Time) bool { return due != nil && m.actTime().Before(*due) && !m.now.Before(*due) }
+	meetsPassed := func(due *time.Time) bool {
+		return due != nil && loaded.actTime().Before(*due) && !loaded.now.Before(*due)
+	}
 	turnsTimely := a.action.Needs.EarlierOnly || meetsPassed(t.Due) || meetsPassed(t.FirstDue())
 	if !turnsTimely {
-		today := m
+		today := loaded
 		today.happened = nil
 		_, err := s.checkAnswerForm(ctx, today, t, a.action, b.Form)
 		if procedure.AsError(err) == nil {
@@ -142,11 +144,11 @@ func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b 
 		}
 	}
 	by := a.Command.Actor
-	search := assessment{Service: s, casePast: casePast{Loaded: m}, impact: impact{by: by}}
+	search := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact{by: by}}
 	superior, err := search.findSuperior(ctx, t.Stage)
-	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(m.happened.Day.Long()) + "办的"
+	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(loaded.happened.Day.Long()) + "办的"
 	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
-	if no := m.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
+	if no := loaded.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
 		return no
 	}
 	return err
@@ -154,12 +156,12 @@ func (s *Service) addEarlierDay(ctx context.Context, m Loaded, t record.Task, b 
 
 // addHeldFacts adds to the confirmation of an earlier day the facts of the waiting answer, if the wait has changed them: the periods
 // that the answer announces run until as late as if it were typed now.
-func (s *Service) addHeldFacts(ctx context.Context, m Loaded, t record.Task, a *Prepared) error {
-	pending := m.Case.Correction
+func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
+	pending := loaded.Case.Correction
 	if pending == nil || pending.Task == "" || t.Stage != procedure.ConfirmationStage || a.Command.Answer != procedure.Agree {
 		return nil
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return err
 	}
@@ -168,8 +170,8 @@ func (s *Service) addHeldFacts(ctx context.Context, m Loaded, t record.Task, a *
 		return nil
 	}
 	var facts []json.RawMessage
-	for _, typed := range []time.Time{proposal.At, m.now} {
-		who := m.filerOfTask(m.findTask(pending.Task), pending.By)
+	for _, typed := range []time.Time{proposal.At, loaded.now} {
+		who := loaded.filerOfTask(loaded.findTask(pending.Task), pending.By)
 		who.Typed = typed
 		filing, _, err := past.intake.File(ctx, proposal.Fields, who, procedure.Happened{Day: pending.HappenedOn}.Time())
 		if procedure.AsError(err) != nil { // the answer keeps the facts with which it was accepted

@@ -13,11 +13,11 @@ func TestAnAnswerIsDatedBetweenThePreviousStepAndToday(t *testing.T) {
 	t.Parallel()
 	dated := func(answer procedure.Answer, day string) sampleRule[string] {
 		return ruleOf(t, func(s *sample) string {
-			m, err := s.withEarlierDay(*s.task, answer, &HappenedInput{Day: day})
+			loaded, err := s.withEarlierDay(*s.task, answer, &HappenedInput{Day: day})
 			if err != nil {
 				return procedure.AsError(err).Code
 			}
-			return calendar.DateOf(m.actTime()).String()
+			return calendar.DateOf(loaded.actTime()).String()
 		})
 	}
 	const refused = "happened.day"
@@ -56,13 +56,13 @@ func TestAnEarlierDayLiftsOnlyABlockerWhoseLastDayItMeets(t *testing.T) {
 		"not to be dated back":    {none, inOctober(13), none, false, false},
 		"blocked on every day":    {inOctober(12), none, inOctober(12), false, false},
 	} {
-		var m Loaded
+		var loaded Loaded
 		if c.happened != none {
-			m.happened = &procedure.Happened{Day: c.happened}
+			loaded.happened = &procedure.Happened{Day: c.happened}
 		}
 		var o Action
 		o.Allowed, o.Needs.EarliestDay = true, c.earliest
-		o = m.withBlocker(o, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: c.last})
+		o = loaded.withBlocker(o, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: c.last})
 		require.Equal(t, c.allowed, o.Allowed, name)
 		require.Equal(t, c.earlierOnly, o.Needs.EarlierOnly, name)
 	}

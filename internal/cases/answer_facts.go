@@ -16,18 +16,18 @@ import (
 
 // findBrokenRules returns the blocking findings that the rules of earlier entries raise because an answer to t changes the form before
 // to after, both as t sees them. It reads nothing if the answer only fills in its own fields.
-func (s *Service) findBrokenRules(ctx context.Context, m Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
+func (s *Service) findBrokenRules(ctx context.Context, loaded Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
 ) ([]procedure.Finding, error) {
-	stage, _ := m.proc.Stage(t.Stage)
-	changed := intake.StepRules.ChangedFacts(m.proc, stage, before, after)
+	stage, _ := loaded.proc.Stage(t.Stage)
+	changed := intake.StepRules.ChangedFacts(loaded.proc, stage, before, after)
 	if len(changed) == 0 {
 		return nil, nil
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
-	before, after = past.form, m.proc.WithFocusedValues(t.Stage, t.Set, past.form, after, changed)
+	before, after = past.form, loaded.proc.WithFocusedValues(t.Stage, t.Set, past.form, after, changed)
 	a := assessment{Service: s, casePast: past}
 	var broken []procedure.Finding
 	for _, e := range past.entriesWithRules(t.Stage) {
@@ -35,7 +35,7 @@ func (s *Service) findBrokenRules(ctx context.Context, m Loaded, intake procedur
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range maskFindings(m.maskNames(found, past.form), past.hidden) {
+		for _, f := range maskFindings(loaded.maskNames(found, past.form), past.hidden) {
 			if field, _, _ := strings.Cut(f.Field, "."); !slices.Contains(changed, field) {
 				f.Field = changed[0] // where the user can mend it
 			}

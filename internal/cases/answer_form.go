@@ -17,28 +17,28 @@ import (
 
 // CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's form. It never writes.
 func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput) (*procedure.Check, error) {
-	m, t, form, err := s.loadTaskForCheck(ctx, task, form)
+	loaded, t, form, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
 	}
 	if childPrefill(t) != nil {
-		_, check, err := s.checkChildForm(access.NewContext(ctx, m.who), t, m.actorForTask(t), form)
+		_, check, err := s.checkChildForm(access.NewContext(ctx, loaded.who), t, loaded.actorForTask(t), form)
 		return &check, err
 	}
-	if !m.takesForm(t) {
+	if !loaded.takesForm(t) {
 		return nil, errUnexpectedForm
 	}
-	if m, err = m.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
+	if loaded, err = loaded.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
 		return nil, err
 	}
-	c, err := s.checkFormOfTask(ctx, m, t, form)
+	c, err := s.checkFormOfTask(ctx, loaded, t, form)
 	if err != nil {
 		return nil, err
 	}
-	stage, _ := m.proc.Stage(t.Stage)
-	isMoney := func(field string) bool { return slices.Contains(m.proc.TypedMoney(), field) }
+	stage, _ := loaded.proc.Stage(t.Stage)
+	isMoney := func(field string) bool { return slices.Contains(loaded.proc.TypedMoney(), field) }
 	if slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), isMoney) {
-		payment, err := s.describePayment(ctx, m, t.Stage, c.form) // the payer enters the amount or the payee himself
+		payment, err := s.describePayment(ctx, loaded, t.Stage, c.form) // the payer enters the amount or the payee himself
 		c.check.Findings = append(c.check.Findings, payment...)
 		return &c.check, err
 	}
@@ -49,68 +49,68 @@ func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawM
 // are hidden from him.
 func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.RawMessage,
 ) (Loaded, record.Task, json.RawMessage, error) {
-	m, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
-		return m, t, nil, err
+		return loaded, t, nil, err
 	}
-	if signer := m.signerForTask(t); signer != nil {
-		if form, _, err = s.restoreHiddenFields(ctx, m, t, form); err != nil {
-			return m, t, nil, err
+	if signer := loaded.signerForTask(t); signer != nil {
+		if form, _, err = s.restoreHiddenFields(ctx, loaded, t, form); err != nil {
+			return loaded, t, nil, err
 		}
-		m.who = signer
+		loaded.who = signer
 	}
-	if no := m.requireHolder(t); no != nil {
-		return m, t, nil, no
+	if no := loaded.requireHolder(t); no != nil {
+		return loaded, t, nil, no
 	}
-	return m, t, form, nil
+	return loaded, t, form, nil
 }
 
 var errUnexpectedForm = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
 
 // takesForm reports whether the holder of a task answers it by filling in or editing the case's form.
-func (m Loaded) takesForm(t record.Task) bool {
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) takesForm(t record.Task) bool {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	return stage.EditsForm && isDecidingTask(t)
 }
 
 // requestsSupplement reports whether an answer sends the form to another seat for a supplement (补正).
-func (m Loaded) requestsSupplement(t record.Task, o procedure.Option) bool {
-	here, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) requestsSupplement(t record.Task, o procedure.Option) bool {
+	here, _ := loaded.proc.Stage(t.Stage)
 	return isDecidingTask(t) && o.Opinion && slices.ContainsFunc(o.Then, func(name string) bool {
-		stage, _ := m.proc.Stage(name)
+		stage, _ := loaded.proc.Stage(name)
 		return stage.EditsForm && !stage.Revises() && !stage.Decides && stage.Seat != here.Seat
 	})
 }
 
 // loadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still included: see
 // filterFiling.
-func (s *Service) loadFilingView(ctx context.Context, m Loaded) (FilingView, error) {
-	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView, error) {
+	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
 	if err != nil {
 		return FilingView{}, err
 	}
 	stage := ""
-	if i := slices.IndexFunc(m.Tasks, m.canFillForm); i >= 0 {
-		stage = m.Tasks[i].Stage
+	if i := slices.IndexFunc(loaded.Tasks, loaded.canFillForm); i >= 0 {
+		stage = loaded.Tasks[i].Stage
 	}
-	layout, err := m.proc.Layout(stage)
+	layout, err := loaded.proc.Layout(stage)
 	if err != nil {
 		return FilingView{}, err
 	}
-	warnings, err := s.loadWarnings(ctx, m, filing)
+	warnings, err := s.loadWarnings(ctx, loaded, filing)
 	if err != nil {
 		return FilingView{}, err
 	}
 	attached, err := s.loadAttachments(ctx, filing.Attachments)
 	return FilingView{
-		Form: filing.Form, Schema: m.proc.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
+		Form: filing.Form, Schema: loaded.proc.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
 		Warnings: warnings,
 	}, err
 }
 
 // canFillForm reports whether a task is open, takes a form and is held by the user.
-func (m Loaded) canFillForm(t record.Task) bool {
-	return t.Unfinished() && m.takesForm(t) && m.holdsTask(t)
+func (loaded Loaded) canFillForm(t record.Task) bool {
+	return t.Unfinished() && loaded.takesForm(t) && loaded.holdsTask(t)
 }
 
 // answerForm is the form of a case as an answer would leave it.
@@ -123,29 +123,29 @@ type answerForm struct {
 
 // applyAnswerForm applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user neither clears them by
 // omitting them, nor learns from a refusal whether a guess was right.
-func (m Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
-	current, sent := m.proc.Focus(t.Stage, t.Set, stored, sent)
-	hidden, err := m.hiddenFields()
+func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
+	current, sent := loaded.proc.Focus(t.Stage, t.Set, stored, sent)
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return procedure.Written{}, err
 	}
 	if sent, err = copyFields(current, sent, hidden); err != nil {
 		return procedure.Written{}, err
 	}
-	return m.proc.Write(t.Stage, current, restoreNames(current, sent, m.withheld.Names))
+	return loaded.proc.Write(t.Stage, current, restoreNames(current, sent, loaded.withheld.Names))
 }
 
 // checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
-func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
-	intake, err := s.findIntakeAt(ctx, m, t.Stage)
+func (s *Service) checkEditedForm(ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
+	intake, err := s.findIntakeAt(ctx, loaded, t.Stage)
 	if err != nil {
 		return answerForm{}, err
 	}
-	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return answerForm{}, err
 	}
-	w, err := m.applyAnswerForm(t, stored, sent)
+	w, err := loaded.applyAnswerForm(t, stored, sent)
 	if err != nil {
 		return answerForm{}, err
 	}
@@ -153,27 +153,27 @@ func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, 
 	if err != nil {
 		return answerForm{}, err
 	}
-	if isResent := s.extension(m.proc).IsResent; isResent != nil {
-		reached := slicex.Map(m.Tasks, func(t record.Task) string { return t.Stage })
-		w.Refused = slices.DeleteFunc(w.Refused, func(f procedure.Finding) bool { return isResent(m.proc.Kind, f, reached, stored, sent) })
+	if isResent := s.extension(loaded.proc).IsResent; isResent != nil {
+		reached := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Stage })
+		w.Refused = slices.DeleteFunc(w.Refused, func(f procedure.Finding) bool { return isResent(loaded.proc.Kind, f, reached, stored, sent) })
 	}
-	if complete := s.extension(m.proc).Complete; complete != nil {
+	if complete := s.extension(loaded.proc).Complete; complete != nil {
 		var found []procedure.Finding
-		if w.Form, found, err = complete(ctx, m.Case, t, w.Form); err != nil {
+		if w.Form, found, err = complete(ctx, loaded.Case, t, w.Form); err != nil {
 			return answerForm{}, err
 		}
 		w.Refused = append(w.Refused, found...)
 	}
-	c, who := answerForm{form: w.Form}, m.formFiler(t)
-	check, err := intake.Check(ctx, c.form, who, m.actTime())
-	check.Findings = withUnitFindings(m.maskNames(check.Findings, stored), c.form, who.Actor, units, false)
+	c, who := answerForm{form: w.Form}, loaded.formFiler(t)
+	check, err := intake.Check(ctx, c.form, who, loaded.actTime())
+	check.Findings = withUnitFindings(loaded.maskNames(check.Findings, stored), c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
 		return answerForm{}, err
 	}
-	stage, _ := m.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(t.Stage)
 	unchanged := !w.Changed && len(stage.Asks) == 0 && !stage.Recomputes
 	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
-		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: m.proc.Writable(stage.Name)[0],
+		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: loaded.proc.Writable(stage.Name)[0],
 			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
 	}
 	if !rewritesApplication(stage) {
@@ -186,19 +186,19 @@ func (s *Service) checkEditedForm(ctx context.Context, m Loaded, t record.Task, 
 	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
 		return answerForm{}, err
 	}
-	focused, _ := m.proc.Focus(t.Stage, t.Set, stored, stored)
-	broken, err := s.findBrokenRules(ctx, m, intake, t, focused, c.form)
+	focused, _ := loaded.proc.Focus(t.Stage, t.Set, stored, stored)
+	broken, err := s.findBrokenRules(ctx, loaded, intake, t, focused, c.form)
 	if err != nil || len(broken) > 0 {
 		c.check.Findings, c.check.OK = append(c.check.Findings, broken...), false
 		return c, err
 	}
 	if rewritesApplication(stage) {
-		c.warnings = warningsToStore(m.proc, c.check.Findings)
+		c.warnings = warningsToStore(loaded.proc, c.check.Findings)
 	}
-	renewed, title, err := intake.File(ctx, c.form, who, m.actTime())
-	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: m.Case.Seq, Filled: w.Filled}
-	c.form, c.amended.Part = m.proc.Unfocus(t.Stage, t.Set, stored, c.form)
-	changed := m.proc.ChangedFields(stored, c.form)
+	renewed, title, err := intake.File(ctx, c.form, who, loaded.actTime())
+	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: loaded.Case.Seq, Filled: w.Filled}
+	c.form, c.amended.Part = loaded.proc.Unfocus(t.Stage, t.Set, stored, c.form)
+	changed := loaded.proc.ChangedFields(stored, c.form)
 	c.amended.Clerical = len(changed) == 0 || intake.Corrections.AreClerical(changed)
 	if stage.Revises() {
 		c.amended.KeptFrom = renewed.KeptFrom
@@ -227,27 +227,27 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 }
 
 // formFiler returns the filer in whose name a form is edited: the unit that filed the case, even if another holds the task.
-func (m Loaded) formFiler(t record.Task) procedure.Filer {
-	by, _ := m.who.ActorFor(t.Holder, m.Case.Kind)
-	who := m.filerOfTask(t, by)
-	if m.happened != nil {
-		who.Typed = m.now
+func (loaded Loaded) formFiler(t record.Task) procedure.Filer {
+	by, _ := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
+	who := loaded.filerOfTask(t, by)
+	if loaded.happened != nil {
+		who.Typed = loaded.now
 	}
 	return who
 }
 
 // filerOfTask is formFiler for the answer of by.
-func (m Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
-	stage, _ := m.proc.Stage(t.Stage)
-	by.Unit, by.Role = m.Case.Unit, stage.Seat.Role
-	return procedure.Filer{Actor: by, District: m.Case.District, Rules: m.filed, Case: m.Case.Number, Filed: m.Case.StartedAt, Stage: t.Stage,
-		Opened: m.stageReachedAt(t), Applicant: m.Case.Filer()}
+func (loaded Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	by.Unit, by.Role = loaded.Case.Unit, stage.Seat.Role
+	return procedure.Filer{Actor: by, District: loaded.Case.District, Rules: loaded.filed, Case: loaded.Case.Number, Filed: loaded.Case.StartedAt, Stage: t.Stage,
+		Opened: loaded.stageReachedAt(t), Applicant: loaded.Case.Filer()}
 }
 
 // stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped count, count as one.
-func (m Loaded) stageReachedAt(t record.Task) time.Time {
+func (loaded Loaded) stageReachedAt(t record.Task) time.Time {
 	first := t
-	for _, o := range slices.Backward(m.Tasks[:max(slices.IndexFunc(m.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)]) {
+	for _, o := range slices.Backward(loaded.Tasks[:max(slices.IndexFunc(loaded.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)]) {
 		if o.Lane != t.Lane {
 			continue
 		}
@@ -264,40 +264,40 @@ func (m Loaded) stageReachedAt(t record.Task) time.Time {
 
 // checkAnswerForm validates the form sent with the answer o, and returns it as edited. It refuses a form that is unexpected, has a
 // blocking finding, or is required and missing. If an optional form is missing, it validates the stored one with checkStoredForm.
-func (s *Service) checkAnswerForm(ctx context.Context, m Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
+func (s *Service) checkAnswerForm(ctx context.Context, loaded Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
-		stage, _ := m.proc.Stage(t.Stage)
+		stage, _ := loaded.proc.Stage(t.Stage)
 		requiresFields := (len(stage.Asks) > 0 || stage.Recomputes) && !stage.FormOptional
 		amendsFields := stage.Amends != nil && len(stage.Writes) > 0
 		if o.Needs.Form && (requiresFields || amendsFields) {
 			return answerForm{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
 		}
-		doubts, err := s.checkStoredForm(ctx, m, t, o)
+		doubts, err := s.checkStoredForm(ctx, loaded, t, o)
 		return answerForm{warnings: doubts}, err
 	}
 	if !o.Needs.Form {
 		return answerForm{}, errUnexpectedForm
 	}
-	form, err := s.limitPlainConsent(ctx, m, t, o, form)
+	form, err := s.limitPlainConsent(ctx, loaded, t, o, form)
 	if err != nil {
 		return answerForm{}, err
 	}
-	c, err := s.checkFormOfTask(ctx, m, t, form)
+	c, err := s.checkFormOfTask(ctx, loaded, t, form)
 	if err == nil && !c.check.OK {
-		err = cmp.Or(m.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
+		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
 	}
 	return c, err
 }
 
 // limitPlainConsent returns the form that the answer o submits. A plain consent at a deciding stage of a built-in procedure
 // accepts the application as it is: it may fill in the fields that the stage asks for, and is refused if it changes another.
-func (s *Service) limitPlainConsent(ctx context.Context, m Loaded, t record.Task, o Action, sent json.RawMessage) (json.RawMessage, error) {
-	stage, _ := m.proc.Stage(t.Stage)
+func (s *Service) limitPlainConsent(ctx context.Context, loaded Loaded, t record.Task, o Action, sent json.RawMessage) (json.RawMessage, error) {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	var fields map[string]json.RawMessage
-	if !stage.Decides || o.Answer != procedure.Agree || m.proc.Definition != "" || json.Unmarshal(sent, &fields) != nil {
+	if !stage.Decides || o.Answer != procedure.Agree || loaded.proc.Definition != "" || json.Unmarshal(sent, &fields) != nil {
 		return sent, nil
 	}
-	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -306,7 +306,7 @@ func (s *Service) limitPlainConsent(ctx context.Context, m Loaded, t record.Task
 	if err != nil {
 		return nil, err
 	}
-	w, err := m.applyAnswerForm(t, stored, application)
+	w, err := loaded.applyAnswerForm(t, stored, application)
 	if err != nil {
 		return nil, err
 	}
@@ -318,11 +318,11 @@ func (s *Service) limitPlainConsent(ctx context.Context, m Loaded, t record.Task
 
 // refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check, and returns it, so
 // that one cause always gets the same message. It returns nil if there is none, or if the stage's Decides is false.
-func (m Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) error {
-	if stage, _ := m.proc.Stage(t.Stage); !stage.Decides {
+func (loaded Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) error {
+	if stage, _ := loaded.proc.Stage(t.Stage); !stage.Decides {
 		return nil
 	}
-	for _, other := range m.TaskActions(t) {
+	for _, other := range loaded.TaskActions(t) {
 		sameCause := func(f procedure.Finding) bool { return IsBlocking(f) && f.Code == other.refusal.Code }
 		if other.refusal != nil && slices.ContainsFunc(check.Findings, sameCause) {
 			return other.refusal
@@ -334,21 +334,21 @@ func (m Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) err
 // checkStoredForm validates the stored form for an answer without one, so that omitting it bypasses no check, and returns the warnings to
 // store. It checks only stages of built-in procedures that write some fields but not the whole application. A blocking finding is an
 // error; in a stage with Decides set, only if an action of t is refused with the same code.
-func (s *Service) checkStoredForm(ctx context.Context, m Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
-	stage, _ := m.proc.Stage(t.Stage)
-	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || m.proc.Definition != "" {
+func (s *Service) checkStoredForm(ctx context.Context, loaded Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || loaded.proc.Definition != "" {
 		return nil, nil
 	}
-	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	c, err := s.checkFormOfTask(ctx, m, t, current)
+	c, err := s.checkFormOfTask(ctx, loaded, t, current)
 	if err != nil || c.check.OK {
 		return c.warnings, err
 	}
 	if stage.Decides { // it accepts the application as it was filed
-		return nil, m.refusalMatchingFinding(t, c.check)
+		return nil, loaded.refusalMatchingFinding(t, c.check)
 	}
 	return nil, blockedFilingError(c.check)
 }

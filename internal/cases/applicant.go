@@ -15,12 +15,12 @@ import (
 // PrepareResidentSupplement validates a resident's supplement (补正) and returns an unstored command with the form, its facts and its
 // identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
 func (s *Service) PrepareResidentSupplement(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
-	m, err := s.loadFrom(ctx, desk)
+	loaded, err := s.loadFrom(ctx, desk)
 	if err != nil {
 		return record.Command{}, err
 	}
-	m.who = access.From(ctx)
-	c, err := s.checkEditedForm(ctx, m, t, form)
+	loaded.who = access.From(ctx)
+	c, err := s.checkEditedForm(ctx, loaded, t, form)
 	if err == nil && !c.check.OK {
 		err = blockedFilingError(c.check)
 	}
@@ -42,41 +42,41 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 // MayIssueSlip returns a refusal unless the user may print the slip with the applicant's tracking code. The code opens the whole
 // application, so only the post that filed the case may; if that post is vacant, a post that handles the case and reads every
 // field may. Officials cannot replace the code of a resident who filed online.
-func (s *Service) MayIssueSlip(ctx context.Context, m Loaded) error {
-	if !m.proc.Public || m.Case.InitiatorRole == procedure.Resident || m.Case.Initiator == "" {
+func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
+	if !loaded.proc.Public || loaded.Case.InitiatorRole == procedure.Resident || loaded.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
 	}
-	_, may := m.applicantActor()
+	_, may := loaded.applicantActor()
 	if !may {
 		var err error
-		if may, err = s.canStandInForFiler(ctx, m); err != nil {
+		if may, err = s.canStandInForFiler(ctx, loaded); err != nil {
 			return err
 		}
 	}
-	if !may || m.isPartyToCase() {
+	if !may || loaded.isPartyToCase() {
 		return procedure.Errorf(procedure.Forbidden, "slip.not_filer", "查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
 	}
 	return nil
 }
 
 // canStandInForFiler reports whether the session handles a case and reads its whole form, while nobody has the filer's rights.
-func (s *Service) canStandInForFiler(ctx context.Context, m Loaded) (bool, error) {
-	filer := procedure.Holder{Unit: m.Case.Unit, Role: m.Case.InitiatorRole}
-	handles := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return m.holdsAssignedPost(t) && m.checkTaskRecusal(t) == nil })
+func (s *Service) canStandInForFiler(ctx context.Context, loaded Loaded) (bool, error) {
+	filer := procedure.Holder{Unit: loaded.Case.Unit, Role: loaded.Case.InitiatorRole}
+	handles := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return loaded.holdsAssignedPost(t) && loaded.checkTaskRecusal(t) == nil })
 	if !handles || filer.Role == "" || filer.Role == procedure.Service { // several posts have the rights of these
 		return false, nil
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil || len(hidden) > 0 {
 		return false, err
 	}
-	filing, err := s.Filed(ctx, m.Case.Number)
+	filing, err := s.Filed(ctx, loaded.Case.Number)
 	if err != nil {
 		return false, err
 	}
 	level := filer.Role.Level()
 	if filing.KeptFrom != "" && (level == procedure.Community || level == procedure.Street) {
-		filer.User = m.Case.Initiator // a complaint is hidden from the filer's colleagues
+		filer.User = loaded.Case.Initiator // a complaint is hidden from the filer's colleagues
 	}
 	holders, err := s.holdersOn(ctx, filer, s.Clock.Today())
 	return len(holders) == 0 || allDisabled(holders), err

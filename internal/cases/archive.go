@@ -55,16 +55,16 @@ func CasePage(number, query string) string { return "/cases/" + url.PathEscape(n
 // Archive lists by section the documents of a case that the user may read: its form, attachments, notices and generated documents, its
 // module's files (such as offers and the contract), and the attachments of its child cases. It omits empty sections.
 func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
 	var list Archive
-	for _, segment := range m.proc.Segments() { // in the order of the procedure, whatever comes in first
+	for _, segment := range loaded.proc.Segments() { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
 	for _, part := range []func(context.Context, Loaded, *Archive) error{s.archiveCase, s.archiveDocuments, s.archiveModuleFiles, s.archiveChildCases} {
-		if err := part(ctx, m, &list); err != nil {
+		if err := part(ctx, loaded, &list); err != nil {
 			return nil, err
 		}
 	}
@@ -72,20 +72,20 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 }
 
 // archiveCase adds a case's application form, attachments and notices to the archive.
-func (s *Service) archiveCase(ctx context.Context, m Loaded, list *Archive) error {
+func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive) error {
 	first := "申请"
-	if segments := m.proc.Segments(); len(segments) > 0 {
+	if segments := loaded.proc.Segments(); len(segments) > 0 {
 		first = segments[0]
 	}
-	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: m.Case.StartedAt, Link: CasePage(m.Case.Number, "?tab=materials")})
-	if err := s.archiveAttachments(ctx, m, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {
+	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: loaded.Case.StartedAt, Link: CasePage(loaded.Case.Number, "?tab=materials")})
+	if err := s.archiveAttachments(ctx, loaded, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {
 		return err
 	}
-	notices, err := s.loadMarkedNotices(ctx, m)
+	notices, err := s.loadMarkedNotices(ctx, loaded)
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
-				return []byte(n.Title + "\n\n" + blocks.Text(n.CorrectionNote(), s.displayedNotice(m.proc, n).Text).String() + "\n"), nil
+				return []byte(n.Title + "\n\n" + blocks.Text(n.CorrectionNote(), s.displayedNotice(loaded.proc, n).Text).String() + "\n"), nil
 			}})
 	}
 	return err
@@ -93,17 +93,17 @@ func (s *Service) archiveCase(ctx context.Context, m Loaded, list *Archive) erro
 
 // archiveAttachments adds the readable attachments of one case to the archive. part returns the section for the attachments of a stage; the
 // zero stage stands for the filing.
-func (s *Service) archiveAttachments(ctx context.Context, m Loaded, list *Archive, part func(procedure.Stage) string) error {
-	events, err := s.Reader.Events(ctx, m.Case.Number, 0, 0)
+func (s *Service) archiveAttachments(ctx context.Context, loaded Loaded, list *Archive, part func(procedure.Stage) string) error {
+	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
 	if err != nil {
 		return err
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return err
 	}
-	units := m.who.Units()
-	files, err := s.filterEventAttachments(ctx, m, events, hidden)
+	units := loaded.who.Units()
+	files, err := s.filterEventAttachments(ctx, loaded, events, hidden)
 	if err != nil {
 		return err
 	}
@@ -117,12 +117,12 @@ func (s *Service) archiveAttachments(ctx context.Context, m Loaded, list *Archiv
 				return err
 			}
 		}
-		stage, _ := m.proc.Stage(p.Stage)
+		stage, _ := loaded.proc.Stage(p.Stage)
 		text, _ := units.Sentence(e)
 		for _, f := range pickAttachments(files, e.Files...) {
 			what, label := text, ""
 			if f.Field != "" { // the name of its file may be that of a person
-				label = fieldTitle(m.proc, f.Field)
+				label = fieldTitle(loaded.proc, f.Field)
 				what = "「" + label + "」" + text
 			}
 			list.Add(part(stage), ArchiveFile{Name: f.Name, What: what, Label: label, At: e.At, Link: urlpath.API + "/attachments/" + url.PathEscape(f.ID), File: true, By: e.Actor,
@@ -142,16 +142,16 @@ func (s *Service) archiveAttachments(ctx context.Context, m Loaded, list *Archiv
 }
 
 // archiveModuleFiles adds the files that the procedure's extension contributes to the archive.
-func (s *Service) archiveModuleFiles(ctx context.Context, m Loaded, list *Archive) error {
-	if add := s.extension(m.proc).Archive; add != nil {
-		return add(ctx, m.Case, list)
+func (s *Service) archiveModuleFiles(ctx context.Context, loaded Loaded, list *Archive) error {
+	if add := s.extension(loaded.proc).Archive; add != nil {
+		return add(ctx, loaded.Case, list)
 	}
 	return nil
 }
 
 // archiveChildCases adds a section for each child case that the user sees, with a link to it and its attachments.
-func (s *Service) archiveChildCases(ctx context.Context, m Loaded, list *Archive) error {
-	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Archive) error {
+	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return err
 	}

@@ -28,7 +28,7 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -36,23 +36,23 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
-	path, err := s.tracePath(ctx, m, events)
+	path, err := s.tracePath(ctx, loaded, events)
 	if err != nil {
 		return nil, err
 	}
 	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed}
-	if summary.ChoiceNames, err = s.loadChoiceNames(ctx, m, events); err != nil {
+	if summary.ChoiceNames, err = s.loadChoiceNames(ctx, loaded, events); err != nil {
 		return nil, err
 	}
-	if summary.Brief, err = s.loadBrief(ctx, m, d.Filing, "", events); err != nil {
+	if summary.Brief, err = s.loadBrief(ctx, loaded, d.Filing, "", events); err != nil {
 		return nil, err
 	}
-	summary.Changes, err = s.listFormChanges(ctx, m, d.Filing)
+	summary.Changes, err = s.listFormChanges(ctx, loaded, d.Filing)
 	return &summary, err
 }
 
-func (s *Service) loadChoiceNames(ctx context.Context, m Loaded, events []procedure.Event) (map[string]string, error) {
-	nameChoices := s.Intakes[m.Case.Kind].NameChoices
+func (s *Service) loadChoiceNames(ctx context.Context, loaded Loaded, events []procedure.Event) (map[string]string, error) {
+	nameChoices := s.Intakes[loaded.Case.Kind].NameChoices
 	if nameChoices == nil {
 		return nil, nil
 	}
@@ -65,16 +65,16 @@ func (s *Service) loadChoiceNames(ctx context.Context, m Loaded, events []proced
 
 // addBriefs adds the brief and the changes of the form to the open tasks of d for which isWanted is true. d must be without the
 // fields that the user may not read.
-func (s *Service) addBriefs(ctx context.Context, m Loaded, d *CaseDetail, isWanted func(TaskView) bool) error {
+func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, isWanted func(TaskView) bool) error {
 	isOpen := func(t TaskView) bool { return t.Unfinished() && t.Stage != procedure.ConfirmationStage && isWanted(t) }
 	if !slices.ContainsFunc(d.Tasks, isOpen) {
 		return nil
 	}
-	changes, err := s.listFormChanges(ctx, m, d.Filing)
+	changes, err := s.listFormChanges(ctx, current, d.Filing)
 	if err != nil {
 		return err
 	}
-	events, err := s.loadBriefEvents(ctx, m.Case)
+	events, err := s.loadBriefEvents(ctx, current.Case)
 	if err != nil {
 		return err
 	}
@@ -85,16 +85,16 @@ func (s *Service) addBriefs(ctx context.Context, m Loaded, d *CaseDetail, isWant
 		}
 		brief, loaded := byStage[t.Stage]
 		if !loaded {
-			if brief, err = s.loadBrief(ctx, m, d.Filing, t.Stage, events); err != nil {
+			if brief, err = s.loadBrief(ctx, current, d.Filing, t.Stage, events); err != nil {
 				return err
 			}
 			byStage[t.Stage] = brief
 		}
-		seen := m.lastAnswerOf(t.Holder)
-		if s.Intakes[m.Case.Kind].Shows == nil {
-			brief.Fields = m.listUnseenFields(d.Filing, seen)
+		seen := current.lastAnswerOf(t.Holder)
+		if s.Intakes[current.Case.Kind].Shows == nil {
+			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
-		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task, s.Intakes[m.Case.Kind].WarnsOnly))
+		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task, s.Intakes[current.Case.Kind].WarnsOnly))
 		d.Tasks[i].Brief, d.Tasks[i].Changes = &brief, markSeen(changes, seen)
 	}
 	return nil
@@ -129,34 +129,34 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 
 // loadBrief returns what the procedure and its module name for a stage; the empty stage is the approval form.
 func (s *Service) loadBrief(
-	ctx context.Context, m Loaded, filing FilingView, stage string, events []procedure.Event,
+	ctx context.Context, loaded Loaded, filing FilingView, stage string, events []procedure.Event,
 ) (b procedure.Brief, err error) {
-	intake := s.Intakes[m.Case.Kind]
+	intake := s.Intakes[loaded.Case.Kind]
 	if intake.Brief != nil {
-		in := procedure.Briefing{Number: m.Case.Number, Stage: stage, Form: filing.Form, Events: events}
+		in := procedure.Briefing{Number: loaded.Case.Number, Stage: stage, Form: filing.Form, Events: events}
 		if b, err = intake.Brief(ctx, in); err != nil {
 			return b, err
 		}
 	}
-	payment, err := s.describePayment(ctx, m, stage, nil)
+	payment, err := s.describePayment(ctx, loaded, stage, nil)
 	if err != nil {
 		return b, err
 	}
 	b.Fields, b.Findings = intake.Shows[stage], append(b.Findings, payment...)
-	outdated, err := s.warnOfNewStandard(ctx, m.Case, stage)
+	outdated, err := s.warnOfNewStandard(ctx, loaded.Case, stage)
 	if err != nil {
 		return b, err
 	}
 	b.Findings = append(b.Findings, outdated...)
-	if complete := s.extension(m.proc).Brief; complete != nil {
-		err = complete(ctx, m.Case, stage, &b)
+	if complete := s.extension(loaded.proc).Brief; complete != nil {
+		err = complete(ctx, loaded.Case, stage, &b)
 	}
 	return b, err
 }
 
 // lastAnswerOf returns the event with which a post last answered a task of the case, or 0.
-func (m Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
-	for _, t := range m.Tasks {
+func (loaded Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
+	for _, t := range loaded.Tasks {
 		if t.State == record.TaskDone && t.Holder.Unit == post.Unit && t.Holder.Role == post.Role && t.Holder.User == post.User {
 			seq = max(seq, t.Seq)
 		}
@@ -165,7 +165,7 @@ func (m Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
 }
 
 // listUnseenFields returns the fields of the application, and those whose values were entered after the event seen.
-func (m Loaded) listUnseenFields(filing FilingView, seen int64) []string {
+func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 	now := decodeFields(filing.Form)
 	was := now
 	for i, v := range filing.Versions {
@@ -173,7 +173,7 @@ func (m Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 			was = decodeFields(v.Form)
 		}
 	}
-	fields := m.proc.Writable("")
+	fields := loaded.proc.Writable("")
 	for field, value := range now {
 		if !procedure.IsSameJSON(was[field], value) {
 			fields = record.AppendOnce(fields, field)

@@ -9,7 +9,7 @@ import (
 )
 
 // resolveExtraTargets returns more, an answer's further recipients, as holders. It refuses invalid ones, and too few or unexpected ones.
-func (s *Service) resolveExtraTargets(ctx context.Context, m Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
+func (s *Service) resolveExtraTargets(ctx context.Context, loaded Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
 		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")
 	}
@@ -28,7 +28,7 @@ func (s *Service) resolveExtraTargets(ctx context.Context, m Loaded, t record.Ta
 		if no := o.Needs.To.CheckAssignee(c.Target, c.Level); no != nil {
 			return nil, no
 		}
-		if err := s.checkTarget(ctx, m, t, c); err != nil {
+		if err := s.checkTarget(ctx, loaded, t, c); err != nil {
 			return nil, err
 		}
 		people = append(people, *c.Target)
@@ -61,16 +61,16 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 }
 
 // concernedCommunities returns the communities that the case's form names, or else the unit that filed the case.
-func (s *Service) concernedCommunities(ctx context.Context, m Loaded) ([]string, error) {
-	intake, err := s.IntakeOf(ctx, m.proc)
+func (s *Service) concernedCommunities(ctx context.Context, loaded Loaded) ([]string, error) {
+	intake, err := s.IntakeOf(ctx, loaded.proc)
 	if err != nil {
 		return nil, err
 	}
 	if intake.Concerned != nil {
-		form, err := s.Reader.CaseForm(ctx, m.Case.Number)
+		form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 		if codes := intake.Concerned(form); err != nil || len(codes) > 0 {
 			return codes, err
 		}
 	}
-	return []string{m.Case.Unit}, nil
+	return []string{loaded.Case.Unit}, nil
 }

@@ -37,12 +37,12 @@ func (s *Service) Correct(ctx context.Context, call idempotency.Call, number str
 
 // prepareCorrection validates a correction and returns its command. Nothing is stored.
 func (s *Service) prepareCorrection(ctx context.Context, number string, in CorrectionRequest) (Prepared, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return Prepared{}, err
 	}
-	a := Prepared{Case: m.Case, Input: input{Opinion: in.Reason, files: in.Files}}
-	impact, err := s.assessRequest(ctx, m, in)
+	a := Prepared{Case: loaded.Case, Input: input{Opinion: in.Reason, files: in.Files}}
+	impact, err := s.assessRequest(ctx, loaded, in)
 	if err != nil {
 		return a, err
 	}
@@ -57,7 +57,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		a.Input.fields = impact.wanted
 		a.Input.persons = nil
 	}
-	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, m.proc, number, impact.form); err != nil {
+	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, loaded.proc, number, impact.form); err != nil {
 		return a, err
 	}
 	needs := Action{ActionView: ActionView{Label: procedure.ActCorrect.Title(), Needs: Needs{Opinion: true}}}
@@ -74,12 +74,12 @@ func (i impact) addTo(a *Prepared) {
 }
 
 // assessRequest checks that the user may correct these values now, and returns what follows from that.
-func (s *Service) assessRequest(ctx context.Context, m Loaded, in CorrectionRequest) (impact, error) {
-	snapshot := m.withSnapshot().snapshot
+func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in CorrectionRequest) (impact, error) {
+	snapshot := loaded.withSnapshot().snapshot
 	if no := snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		return impact{}, no
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return impact{}, err
 	}
@@ -163,13 +163,13 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 
 // addReassessment assesses the pending correction again for the answer in a, if that confirms it. The case may have moved on since
 // the proposal.
-func (s *Service) addReassessment(ctx context.Context, m Loaded, t record.Task, a *Prepared) error {
-	pending := m.Case.Correction
+func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
+	pending := loaded.Case.Correction
 	confirms := a.Command.Action == procedure.ActAnswer && a.Command.Answer != procedure.Object
 	if pending == nil || pending.Task != "" || t.Stage != procedure.ConfirmationStage || !isDecidingTask(t) || !confirms {
 		return nil
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return err
 	}
@@ -228,11 +228,11 @@ func (s *Service) followClosedCase(ctx context.Context, c record.Case) error {
 	if c.ResultNote == "" {
 		return nil
 	}
-	m, err := s.loadForReading(ctx, c.Number)
+	loaded, err := s.loadForReading(ctx, c.Number)
 	if err != nil {
 		return err
 	}
-	if follow := s.extension(m.proc).FollowClosed; follow != nil {
+	if follow := s.extension(loaded.proc).FollowClosed; follow != nil {
 		return follow(ctx, c)
 	}
 	return nil
@@ -240,38 +240,38 @@ func (s *Service) followClosedCase(ctx context.Context, c record.Case) error {
 
 // WithdrawCorrection withdraws the correction that waits for its confirmation.
 func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call, number string) (*ActionResult, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	c, no := m.withdrawalOfCorrection()
+	c, no := loaded.withdrawalOfCorrection()
 	if no != nil {
-		return s.refuseOrReplay(ctx, call, Prepared{Case: m.Case}, no)
+		return s.refuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}
-	return s.storeAndDeliver(ctx, call, m.Case, nil, c, input{})
+	return s.storeAndDeliver(ctx, call, loaded.Case, nil, c, input{})
 }
 
 // withdrawalOfCorrection returns the command with which the user withdraws the pending correction, and its refusal or nil.
-func (m Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
-	m = m.withSnapshot()
-	c := procedure.Command{Case: m.Case.Number, Action: procedure.ActDropCorrection, Actor: m.who.Actor()}
-	if p := m.Case.Correction; p != nil {
+func (loaded Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
+	loaded = loaded.withSnapshot()
+	c := procedure.Command{Case: loaded.Case.Number, Action: procedure.ActDropCorrection, Actor: loaded.who.Actor()}
+	if p := loaded.Case.Correction; p != nil {
 		post := procedure.Holder{Unit: p.By.Unit, Role: p.By.Role}
 		if p.By.Role == procedure.Member || p.By.Role == "" { // it is no post of its own
 			post.User = cmp.Or(p.By.For, p.By.User)
 		}
 		var holds bool
-		if c.Actor, holds = m.who.ActorFor(post, m.Case.Kind); !holds {
+		if c.Actor, holds = loaded.who.ActorFor(post, loaded.Case.Kind); !holds {
 			return c, p.ErrNotYours()
 		}
 	}
-	return c, m.snapshot.May(c)
+	return c, loaded.snapshot.May(c)
 }
 
 // proposalAsAct returns the proposal of the pending correction as the act that its confirmer must not have done.
-func (m Loaded) proposalAsAct(t record.Task) twoPersonStep {
-	step := access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit, Strictness: access.RefuseResets}
-	return twoPersonStep{step: step, earlier: []record.Act{{User: m.Case.Correction.By.User, At: t.OpenedAt}}}
+func (loaded Loaded) proposalAsAct(t record.Task) twoPersonStep {
+	step := access.Step{Title: t.Title, Case: t.Case, Unit: loaded.Case.Unit, Strictness: access.RefuseResets}
+	return twoPersonStep{step: step, earlier: []record.Act{{User: loaded.Case.Correction.By.User, At: t.OpenedAt}}}
 }
 
 // proposersAsParties returns the people who have proposed a correction, and so cannot confirm it.

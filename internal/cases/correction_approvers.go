@@ -23,8 +23,8 @@ func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
 }
 
 // isConsent reports whether t is a step of the procedure that has been answered with a consent.
-func (m Loaded) isConsent(t record.Task) bool {
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) isConsent(t record.Task) bool {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	option, _ := stage.Option(t.Answer)
 	isDecision := t.State == record.TaskDone && t.Added == "" && stage.Sign != procedure.Collect
 	return isDecision && t.Stage != procedure.ConfirmationStage && option.IsConsent()

@@ -48,41 +48,41 @@ func (e entry) title() string {
 	return e.task.Title
 }
 
-// loadPast reads the record of a case up to the event at which m was loaded.
-func (s *Service) loadPast(ctx context.Context, m Loaded) (p casePast, err error) {
-	p.Loaded = m
-	if p.intake, err = s.IntakeOf(ctx, m.proc); err != nil {
+// loadPast reads the record of a case up to the event at which it was loaded.
+func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err error) {
+	p.Loaded = loaded
+	if p.intake, err = s.IntakeOf(ctx, loaded.proc); err != nil {
 		return p, err
 	}
 	if rules := &p.intake.Corrections; rules.FindFinals != nil {
-		further, err := rules.FindFinals(ctx, m.Case.Number)
+		further, err := rules.FindFinals(ctx, loaded.Case.Number)
 		if err != nil {
 			return p, err
 		}
 		rules.Finals = slices.Concat(rules.Finals, further)
 	}
-	if p.hidden, err = m.hiddenFields(); err != nil {
+	if p.hidden, err = loaded.hiddenFields(); err != nil {
 		return p, err
 	}
 	var erased bool
-	if p.stored, erased, err = s.loadEventsWithFiledForm(ctx, m.Case); err != nil {
+	if p.stored, erased, err = s.loadEventsWithFiledForm(ctx, loaded.Case); err != nil {
 		return p, err
 	}
 	if erased {
-		if p.erased, err = m.proc.Hidden(nil); err != nil {
+		if p.erased, err = loaded.proc.Hidden(nil); err != nil {
 			return p, err
 		}
 	}
 	p.events = procedure.Restate(p.stored)
-	p.form = procedure.FormBefore(p.events, m.Case.Seq+1)
-	p.progress.Form, p.progress.Events, p.progress.Today = p.form, p.stored, calendar.DateOf(m.now)
+	p.form = procedure.FormBefore(p.events, loaded.Case.Seq+1)
+	p.progress.Form, p.progress.Events, p.progress.Today = p.form, p.stored, calendar.DateOf(loaded.now)
 	if err := p.progress.Fold(p.stored, nil); err != nil {
 		return p, err
 	}
 	p.entries = []entry{{Event: p.events[0]}}
 	for _, answer := range p.progress.Answers {
 		if answer.CarriedForm() != nil {
-			p.entries = append(p.entries, entry{Event: answer.Event, task: m.findTask(answer.Task)})
+			p.entries = append(p.entries, entry{Event: answer.Event, task: loaded.findTask(answer.Task)})
 		}
 	}
 	p.entries[len(p.entries)-1].Fields = p.form // restating only approximates the derived values
@@ -115,9 +115,9 @@ func (s *Service) addFiledForm(ctx context.Context, number string, events []proc
 }
 
 // findTask returns the case's task with an id, or the zero Task.
-func (m Loaded) findTask(id string) record.Task {
-	if i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {
-		return m.Tasks[i]
+func (loaded Loaded) findTask(id string) record.Task {
+	if i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {
+		return loaded.Tasks[i]
 	}
 	return record.Task{}
 }
@@ -144,11 +144,11 @@ func (s slip) hasLaterChance() bool { return s.lastChance.Seq > s.entry.Seq }
 
 func (s slip) isOpinion() bool { return s.field == "" }
 
-func (m Loaded) slipTitle(s slip) string {
+func (loaded Loaded) slipTitle(s slip) string {
 	if s.isOpinion() {
 		return s.entry.opinionTitle()
 	}
-	return m.fieldTitle(s.field)
+	return loaded.fieldTitle(s.field)
 }
 
 // findSlips returns the entry of each value that the form wanted corrects, and of each of the opinions that differs. It
@@ -244,12 +244,12 @@ func (p casePast) isInherited(field string) bool {
 }
 
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.
-func (m Loaded) errNotEntered(field string) *procedure.Error {
-	return procedure.Conflictf("correction.not_entered", "「%s」不是已经填过的栏目：它由系统记录，或者到后面的环节才填。请更正它所依据的内容。", m.fieldTitle(field))
+func (loaded Loaded) errNotEntered(field string) *procedure.Error {
+	return procedure.Conflictf("correction.not_entered", "「%s」不是已经填过的栏目：它由系统记录，或者到后面的环节才填。请更正它所依据的内容。", loaded.fieldTitle(field))
 }
 
-func (m Loaded) fieldTitle(field string) string {
-	titles, _ := m.proc.Fields()
+func (loaded Loaded) fieldTitle(field string) string {
+	titles, _ := loaded.proc.Fields()
 	return cmp.Or(titles[field], field)
 }
 
@@ -257,8 +257,8 @@ func (m Loaded) fieldTitle(field string) string {
 // correct anything, so the posts that have taken over their entry act for them.
 func (p casePast) ownersOf(e entry) []procedure.Holder {
 	if p.Case.IsPersonal() && (e.task.ID == "" || e.task.Holder.User == p.Case.Initiator) { // not his colleagues
-		k := p.Case
-		return []procedure.Holder{{Unit: k.Unit, UnitName: k.UnitName, User: k.Initiator, UserName: k.InitiatorName}}
+		c := p.Case
+		return []procedure.Holder{{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}}
 	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
 		posts := []procedure.Holder{e.task.Post(), e.task.Holder}

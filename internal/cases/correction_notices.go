@@ -20,50 +20,50 @@ type writtenNotice struct {
 // assessNotice writes the notice of the event e in both variants, and adds a correction notice if they differ. It returns e with the
 // facts that the notice should have stated. later are the events after e.
 func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later []procedure.Event) (procedure.Event, error) {
-	var n procedure.Posted
-	if err := json.Unmarshal(e.Data, &n); err != nil {
+	var notice procedure.Posted
+	if err := json.Unmarshal(e.Data, &notice); err != nil {
 		return e, err
 	}
-	if read := a.intake.ReadFormerNotice; read != nil && n.What == "" {
+	if read := a.intake.ReadFormerNotice; read != nil && notice.What == "" {
 		var err error
-		if n, err = read(a.progress.Pinned, n); err != nil {
+		if notice, err = read(a.progress.Pinned, notice); err != nil {
 			return e, err
 		}
 	}
-	if (n.What == "" && n.Version == "") || n.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(n) {
+	if (notice.What == "" && notice.Version == "") || notice.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(notice) {
 		return e, nil
 	}
 	superseded := a.intake.Corrections.Superseded
-	if superseded != nil && slices.Contains(superseded(a.progress), n.Notice) {
+	if superseded != nil && slices.Contains(superseded(a.progress), notice.Notice) {
 		return e, nil
 	}
-	was, err := a.writeNotice(ctx, a.was, n, later)
+	was, err := a.writeNotice(ctx, a.was, notice, later)
 	if err != nil {
 		return e, err
 	}
-	is, err := a.writeNotice(ctx, a.is, n, later)
+	is, err := a.writeNotice(ctx, a.is, notice, later)
 	if err != nil || (was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts)) {
 		return e, err
 	}
 	differences := procedure.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)
-	a.noticeTexts[n.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
-	a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Recorded(e)))
+	a.noticeTexts[notice.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
+	a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(notice.Recorded(e)))
 	return e.WithNoticeFacts(is.facts), nil
 }
 
-// writeNotice returns what the published notice n says in a variant, as far as that depends on the form.
-func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Posted, later []procedure.Event) (writtenNotice, error) {
-	drafted := n
+// writeNotice returns what the published notice says in a variant, as far as that depends on the form.
+func (a *assessment) writeNotice(ctx context.Context, v variant, notice procedure.Posted, later []procedure.Event) (writtenNotice, error) {
+	drafted := notice
 	if draft := a.intake.DraftNotice; draft != nil {
 		filing, _, err := a.file(ctx, v)
 		if err != nil {
 			return writtenNotice{}, err
 		}
-		if drafted, err = draft(filing.Facts, n); err != nil {
+		if drafted, err = draft(filing.Facts, notice); err != nil {
 			return writtenNotice{}, err
 		}
 	}
-	enclosed, err := a.writeEnclosure(v, n)
+	enclosed, err := a.writeEnclosure(v, notice)
 	body := blocks.Join(drafted.Blocks(), enclosed)
 	written := writtenNotice{title: drafted.Title, text: body.String(), facts: drafted.Facts}
 	if a.intake.WriteNotice == nil || err != nil {
@@ -73,7 +73,7 @@ func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Pos
 	if len(later) > 0 && later[0].Type == procedure.CaseClosed {
 		before = append(slices.Clip(before), later[0])
 	}
-	added, err := a.intake.WriteNotice(n, v.form, before)
+	added, err := a.intake.WriteNotice(notice, v.form, before)
 	if err != nil {
 		return written, err
 	}
@@ -84,9 +84,9 @@ func (a *assessment) writeNotice(ctx context.Context, v variant, n procedure.Pos
 	return written, err
 }
 
-// writeEnclosure returns what is published with the notice n in a variant: a text of the form, or the work that a list admits.
-func (a *assessment) writeEnclosure(v variant, n procedure.Posted) (blocks.Body, error) {
-	if field, has := a.intake.Corrections.Enclosures[n.What]; has {
+// writeEnclosure returns what is published with the notice in a variant: a text of the form, or the work that a list admits.
+func (a *assessment) writeEnclosure(v variant, notice procedure.Posted) (blocks.Body, error) {
+	if field, has := a.intake.Corrections.Enclosures[notice.What]; has {
 		var form map[string]any
 		err := json.Unmarshal(v.form, &form)
 		text, _ := form[field].(string)
@@ -94,7 +94,7 @@ func (a *assessment) writeEnclosure(v variant, n procedure.Posted) (blocks.Body,
 	}
 	for _, e := range v.events {
 		var list procedure.Published
-		if e.Type == procedure.ListPublished && json.Unmarshal(e.Data, &list) == nil && list.Version == n.Version {
+		if e.Type == procedure.ListPublished && json.Unmarshal(e.Data, &list) == nil && list.Version == notice.Version {
 			return a.writeListedWork(v, list, len(e.Fields) > 0)
 		}
 	}
@@ -162,11 +162,11 @@ func (a *assessment) retractNotices() {
 	}
 }
 
-// isRetracted reports whether an earlier correction has declared the notice n void.
-func (p casePast) isRetracted(n procedure.Posted) bool {
+// isRetracted reports whether an earlier correction has declared the notice void.
+func (p casePast) isRetracted(notice procedure.Posted) bool {
 	return slices.ContainsFunc(p.events, func(e procedure.Event) bool {
 		var later procedure.Posted
-		return e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &later) == nil && later.Retracts && later.Corrects == n.Notice
+		return e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &later) == nil && later.Retracts && later.Corrects == notice.Notice
 	})
 }
 

@@ -16,8 +16,8 @@ func TestANoticeIsDeclaredVoidOnceIfTheCaseGoesBack(t *testing.T) {
 			s.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice { return []procedure.PostedNotice{result} }
 		}
 	}
-	posted := func(n procedure.Posted) func(*sample) {
-		return func(s *sample) { s.events = []procedure.Event{eventWithData(t, procedure.NoticePosted, n)} }
+	posted := func(notice procedure.Posted) func(*sample) {
+		return func(s *sample) { s.events = []procedure.Event{eventWithData(t, procedure.NoticePosted, notice)} }
 	}
 	rule := ruleOf(t, func(s *sample) bool {
 		s.retractNotices()

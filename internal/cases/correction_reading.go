@@ -12,13 +12,13 @@ import (
 // The rest of a private field stays hidden.
 
 // isConfirming reports whether the user has an open task that decides on the pending correction of values.
-func (m Loaded) isConfirming() bool {
-	if p := m.Case.Correction; p == nil || p.Task != "" {
+func (loaded Loaded) isConfirming() bool {
+	if p := loaded.Case.Correction; p == nil || p.Task != "" {
 		return false
 	}
-	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
+	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 		isOpen := t.Stage == procedure.ConfirmationStage && t.Unfinished() && isDecidingTask(t)
-		return isOpen && m.holdsTask(t) && m.checkTaskRecusal(t) == nil
+		return isOpen && loaded.holdsTask(t) && loaded.checkTaskRecusal(t) == nil
 	})
 }
 
@@ -52,11 +52,11 @@ func (p casePast) addedFiles(proposal procedure.Event) (ids []string) {
 }
 
 // isFileToConfirm reports whether a belongs to a correction that the user is asked to confirm.
-func (s *Service) isFileToConfirm(ctx context.Context, m Loaded, a record.Attachment) (bool, error) {
-	if !m.isConfirming() {
+func (s *Service) isFileToConfirm(ctx context.Context, loaded Loaded, a record.Attachment) (bool, error) {
+	if !loaded.isConfirming() {
 		return false, nil
 	}
-	whole, err := s.loadForReading(ctx, m.Case.Number) // m may lack the tasks of earlier entries
+	whole, err := s.loadForReading(ctx, loaded.Case.Number) // loaded may lack the tasks of earlier entries
 	if err != nil {
 		return false, err
 	}
@@ -64,6 +64,6 @@ func (s *Service) isFileToConfirm(ctx context.Context, m Loaded, a record.Attach
 	if err != nil {
 		return false, err
 	}
-	proposal := past.stored[m.Case.Correction.Seq-1]
+	proposal := past.stored[loaded.Case.Correction.Seq-1]
 	return slices.Contains(proposal.Files, a.ID) || slices.Contains(past.addedFiles(proposal), a.ID), nil
 }

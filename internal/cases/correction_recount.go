@@ -78,11 +78,11 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 		return err
 	}
 	ctx = access.NewContext(ctx, who)
-	m, err := s.loadForReading(ctx, o.Case)
+	loaded, err := s.loadForReading(ctx, o.Case)
 	if err != nil {
 		return err
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 		return err
 	}
 	impact.Confirmers = nil
-	a := Prepared{Case: m.Case, Input: input{Opinion: o.Reason}, Command: procedure.Command{Case: o.Case, Action: procedure.ActCorrect, Actor: o.By}}
+	a := Prepared{Case: loaded.Case, Input: input{Opinion: o.Reason}, Command: procedure.Command{Case: o.Case, Action: procedure.ActCorrect, Actor: o.By}}
 	impact.addTo(&a)
 	return requireDone(s.storeAndDeliver(ctx, idempotency.ForKey(o.Key), a.Case, nil, a.Command, a.Input))
 }

@@ -73,19 +73,19 @@ type CorrectionNoticePreview struct {
 
 // Corrections returns the fields of a case that can be corrected, and its corrections.
 func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsView, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
-	view := CorrectionsView{Fields: past.correctableFields(), HasSheets: s.extension(m.proc).Recounts != nil, Made: []CorrectionRecord{}}
+	view := CorrectionsView{Fields: past.correctableFields(), HasSheets: s.extension(loaded.proc).Recounts != nil, Made: []CorrectionRecord{}}
 	if view.Opinions, err = s.listCorrectableOpinions(ctx, past); err != nil {
 		return nil, err
 	}
-	if no := m.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
+	if no := loaded.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		view.WhyNot = no.Message
 	}
 	for _, e := range past.stored {
@@ -93,9 +93,9 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 			view.Made = append(view.Made, past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], past.opinionsCorrectedWith(e)))
 		}
 	}
-	if p := m.Case.Correction; p != nil {
+	if p := loaded.Case.Correction; p != nil {
 		proposal := past.stored[p.Seq-1]
-		if m.isConfirming() {
+		if loaded.isConfirming() {
 			past.hidden = withoutCorrected(past.hidden, proposal)
 			past.withheld.Opinions = nil // only those that the proposal changes are shown
 		}
@@ -104,7 +104,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 			return nil, err
 		}
 		view.Pending = new(withProposedDay(past.correctionRecord(proposal, proposal, proposed.Opinions), proposal))
-		_, no := m.withdrawalOfCorrection()
+		_, no := loaded.withdrawalOfCorrection()
 		view.Pending.MayWithdraw = no == nil
 		if view.Pending.Follows, err = s.previewForConfirmer(ctx, past, proposal); err != nil {
 			return nil, err
@@ -126,14 +126,14 @@ func (p casePast) correctionRecord(e, proposal procedure.Event, opinions map[int
 }
 
 // describeChanges returns the values in which two forms differ, without the hidden fields, rows and names; never nil.
-func (m Loaded) describeChanges(before, after json.RawMessage, hidden []string) []procedure.ChangedValue {
+func (loaded Loaded) describeChanges(before, after json.RawMessage, hidden []string) []procedure.ChangedValue {
 	if len(after) == 0 { // an answer without a form
 		return []procedure.ChangedValue{}
 	}
-	units := m.who.Units()
-	before, _ = m.withOwnRows(withoutNames(before, m.withheld.Names), hidden) // stored forms are valid JSON
-	after, _ = m.withOwnRows(withoutNames(after, m.withheld.Names), hidden)
-	changes := m.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
+	units := loaded.who.Units()
+	before, _ = loaded.withOwnRows(withoutNames(before, loaded.withheld.Names), hidden) // stored forms are valid JSON
+	after, _ = loaded.withOwnRows(withoutNames(after, loaded.withheld.Names), hidden)
+	changes := loaded.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
 	return append([]procedure.ChangedValue{}, changes...)
 }
 
@@ -196,19 +196,19 @@ func (p casePast) entriesOf(field string) (written []entry) {
 
 // PreviewCorrection returns what would follow from a correction, or why it would be refused. It stores nothing.
 func (s *Service) PreviewCorrection(ctx context.Context, number string, in CorrectionRequest) (*CorrectionPreview, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
-	impact, err := s.assessRequest(ctx, m, in)
+	impact, err := s.assessRequest(ctx, loaded, in)
 	if err != nil {
 		return previewRefusal(err)
 	}
-	return s.previewImpact(ctx, m, impact, hidden)
+	return s.previewImpact(ctx, loaded, impact, hidden)
 }
 
 // newPreview returns a preview whose lists are empty, and not nil.
@@ -231,24 +231,24 @@ func previewRefusal(err error) (*CorrectionPreview, error) {
 }
 
 // previewImpact describes an assessment, without the hidden fields.
-func (s *Service) previewImpact(ctx context.Context, m Loaded, impact impact, hidden []string) (*CorrectionPreview, error) {
+func (s *Service) previewImpact(ctx context.Context, loaded Loaded, impact impact, hidden []string) (*CorrectionPreview, error) {
 	preview := newPreview()
 	preview.Steps, preview.Evidence = impact.steps, impact.evidence
-	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
 	preview.OK, preview.AffectsResult = true, impact.AffectsResult
-	preview.Changes = append(m.describeChanges(current, impact.form, hidden), describeRecount(impact.CorrectedFields)...)
+	preview.Changes = append(loaded.describeChanges(current, impact.form, hidden), describeRecount(impact.CorrectedFields)...)
 	preview.Changes = append(preview.Changes, impact.opinionChanges...)
 	preview.Findings = append(preview.Findings, impact.warnings...)
-	assessed := assessment{Service: s, casePast: casePast{Loaded: m}, impact: impact}
+	assessed := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact}
 	if preview.Confirmers, err = assessed.nameConfirmers(ctx); err != nil {
 		return nil, err
 	}
-	for _, n := range impact.Notices {
-		body := blocks.Join(n.Blocks(), impact.noticeTexts[n.Corrects].Body)
-		shown := record.Notice{Title: n.Title, Body: body}.Masked()
+	for _, notice := range impact.Notices {
+		body := blocks.Join(notice.Blocks(), impact.noticeTexts[notice.Corrects].Body)
+		shown := record.Notice{Title: notice.Title, Body: body}.Masked()
 		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: shown.Title, Body: shown.Body.Layout()})
 	}
 	for _, row := range impact.Entries {
@@ -272,15 +272,15 @@ func (s *Service) previewImpact(ctx context.Context, m Loaded, impact impact, hi
 			preview.Reissued = record.AppendOnce(preview.Reissued, "重新公示《"+n+"》")
 		}
 		preview.GoesBack = true
-		preview.Again = m.enteredStages(impact.Rework.Stages)
+		preview.Again = loaded.enteredStages(impact.Rework.Stages)
 	}
 	return &preview, nil
 }
 
 // enteredStages returns those of the named stages that the case has entered, in that order; never nil.
-func (m Loaded) enteredStages(names []string) []StageRef {
+func (loaded Loaded) enteredStages(names []string) []StageRef {
 	refs := []StageRef{}
-	for _, stage := range m.stages {
+	for _, stage := range loaded.stages {
 		if slices.Contains(names, stage.Stage) {
 			refs = record.AppendOnce(refs, StageRef{Stage: stage.Stage, Title: stage.Title})
 		}
@@ -300,17 +300,17 @@ func refusalAsFindings(no *procedure.Error) (found procedure.Findings) {
 }
 
 // changesByEvent returns, by event number, the values that those of events change which propose or make a correction.
-func (s *Service) changesByEvent(ctx context.Context, m Loaded, events []procedure.Event, hidden []string) (map[int64][]procedure.ChangedValue, error) {
+func (s *Service) changesByEvent(ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string) (map[int64][]procedure.ChangedValue, error) {
 	corrections := slices.DeleteFunc(slices.Clone(events), func(e procedure.Event) bool {
 		return e.Type != procedure.CaseCorrected && e.Type != procedure.CorrectionProposed
 	})
 	if len(corrections) == 0 {
 		return nil, nil
 	}
-	filing, err := s.Reader.CaseFiling(ctx, m.Case.Number)
+	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
 	changes := map[int64][]procedure.ChangedValue{}
 	for _, e := range corrections {
-		changes[e.Seq] = m.describeChanges(formBefore(filing, e.Seq), e.Fields, hidden)
+		changes[e.Seq] = loaded.describeChanges(formBefore(filing, e.Seq), e.Fields, hidden)
 	}
 	return changes, err
 }

@@ -27,13 +27,13 @@ func ErrSecondSeat(to procedure.Holder, stage string) *procedure.Error {
 
 // checkCosigner refuses to transfer a co-signing task to a holder who has another task of the same round, or to a post whose
 // people have all signed or are needed for another task of it.
-func (s *Service) checkCosigner(ctx context.Context, m Loaded, t record.Task, to procedure.Holder) error {
+func (s *Service) checkCosigner(ctx context.Context, loaded Loaded, t record.Task, to procedure.Holder) error {
 	round := CosigningRound(t)
 	if round == "" {
 		return nil
 	}
 	var taken []string
-	for _, o := range m.Tasks {
+	for _, o := range loaded.Tasks {
 		switch {
 		case o.ID == t.ID || CosigningRound(o) != round:
 		case o.State == record.TaskDone:

@@ -24,20 +24,20 @@ func (s *Service) Counts(ctx context.Context, who *access.Principal) (record.Cou
 
 // Desk returns a case's current state for the session: its deadlines, and its open tasks with their blocked answers.
 func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
-	m, err := s.Load(ctx, number)
-	m = m.withSnapshot()
-	d := Desk{Deadlines: m.deadlines}
-	for _, t := range m.Tasks {
+	loaded, err := s.Load(ctx, number)
+	loaded = loaded.withSnapshot()
+	d := Desk{Deadlines: loaded.deadlines}
+	for _, t := range loaded.Tasks {
 		if !t.Unfinished() {
 			continue
 		}
-		stage, _ := m.proc.Stage(t.Stage)
-		open := OpenTask{Task: t, Next: stage.Next, Mine: m.holdsTask(t)}
+		stage, _ := loaded.proc.Stage(t.Stage)
+		open := OpenTask{Task: t, Next: stage.Next, Mine: loaded.holdsTask(t)}
 		for _, option := range t.Answers() {
 			if !open.Mine {
 				break
 			}
-			if o := m.answerAction(t, option); o.refusal != nil {
+			if o := loaded.answerAction(t, option); o.refusal != nil {
 				open.Refused = append(open.Refused, Blocker{Why: o.refusal, First: o.First})
 			}
 		}

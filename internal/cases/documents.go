@@ -37,54 +37,54 @@ func (s *Service) DocumentKind(key string) (document.Kind, error) {
 }
 
 // loadDocumentCase returns the data from which a case's documents are filled, without what the user may not read.
-func (s *Service) loadDocumentCase(ctx context.Context, m Loaded) (c document.Case, err error) {
-	c = document.Case{Case: m.Case, Procedure: m.proc, Tasks: m.Tasks, Units: m.who.Units()}
-	if c.Hidden, err = m.hiddenFields(); err != nil {
+func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c document.Case, err error) {
+	c = document.Case{Case: loaded.Case, Procedure: loaded.proc, Tasks: loaded.Tasks, Units: loaded.who.Units()}
+	if c.Hidden, err = loaded.hiddenFields(); err != nil {
 		return c, err
 	}
 	current, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return c, err
 	}
-	if c.Form, err = omitMembers(withoutNames(current, m.withheld.Names), c.Hidden); err != nil {
+	if c.Form, err = omitMembers(withoutNames(current, loaded.withheld.Names), c.Hidden); err != nil {
 		return c, err
 	}
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return c, err
 	}
-	if _, err := s.filterEventAttachments(ctx, m, events, c.Hidden); err != nil {
+	if _, err := s.filterEventAttachments(ctx, loaded, events, c.Hidden); err != nil {
 		return c, err
 	}
-	hidesHashes, err := s.hidesHashes(ctx, m, c.Hidden)
+	hidesHashes, err := s.hidesHashes(ctx, loaded, c.Hidden)
 	if err != nil {
 		return c, err
 	}
 	for _, e := range events {
 		if hidesHashes {
-			e = m.eventWithoutWithheld(e)
+			e = loaded.eventWithoutWithheld(e)
 		}
 		if e, err = redactEvent(e, c.Hidden); err != nil {
 			return c, err
 		}
 		c.Events = append(c.Events, e)
 	}
-	if c.Notices, err = s.loadMarkedNotices(ctx, m); err != nil {
+	if c.Notices, err = s.loadMarkedNotices(ctx, loaded); err != nil {
 		return c, err
 	}
 	for i, n := range c.Notices {
-		c.Notices[i] = s.displayedNotice(m.proc, n)
+		c.Notices[i] = s.displayedNotice(loaded.proc, n)
 	}
 	return c, nil
 }
 
 // visitReadableDocuments calls visit for each document of a case that the user may read, including those that do not exist yet.
-func (s *Service) visitReadableDocuments(ctx context.Context, m Loaded, visit func(document.Kind, document.Document[any])) error {
-	c, err := s.loadDocumentCase(ctx, m)
+func (s *Service) visitReadableDocuments(ctx context.Context, loaded Loaded, visit func(document.Kind, document.Document[any])) error {
+	c, err := s.loadDocumentCase(ctx, loaded)
 	if err != nil {
 		return err
 	}
-	ctx = m.scopedContext(ctx)
+	ctx = loaded.scopedContext(ctx)
 	for _, k := range s.DocumentKinds {
 		if !k.Serves(c.Kind) {
 			continue
@@ -107,17 +107,17 @@ func (s *Service) visitReadableDocuments(ctx context.Context, m Loaded, visit fu
 
 // Documents lists the documents (文书) of a case that the user may read, including those that do not exist yet.
 func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	templates, err := s.Templates.DocumentTemplates(ctx, m.Case.District)
+	templates, err := s.Templates.DocumentTemplates(ctx, loaded.Case.District)
 	if err != nil {
 		return nil, err
 	}
 	views := []DocumentView{}
-	err = s.visitReadableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
-		v := DocumentView{Case: number, UnitName: m.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor, Used: d.Used}
+	err = s.visitReadableDocuments(ctx, loaded, func(k document.Kind, d document.Document[any]) {
+		v := DocumentView{Case: number, UnitName: loaded.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor, Used: d.Used}
 		if d.Exists() {
 			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
 			v.WordOnly = s.isWordOnly(ctx, k, templates.InForce(k.Key, d.At))
@@ -146,17 +146,17 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		return nil, err
 	}
 	type chosen struct {
-		m Loaded
+		loaded Loaded
 		document.Document[any]
 	}
 	var all []chosen
 	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份%s。请到办件的「文件」里重新选。", k.Title)
 	for _, number := range choice.Cases {
-		m, err := s.loadForReading(ctx, number)
+		loaded, err := s.loadForReading(ctx, number)
 		if err != nil {
 			return nil, err
 		}
-		found, err := s.listDocuments(ctx, m, k, choice.Filter)
+		found, err := s.listDocuments(ctx, loaded, k, choice.Filter)
 		if err != nil {
 			return nil, err
 		}
@@ -168,7 +168,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 			case !d.Exists():
 				missing = procedure.Conflictf("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
 			default:
-				all = append(all, chosen{m, d})
+				all = append(all, chosen{loaded, d})
 			}
 		}
 	}
@@ -180,40 +180,40 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	}
 	p := s.newPrinter(k, choice.Current)
 	for _, d := range all {
-		if err := p.addDocument(d.m.scopedContext(ctx), d.m.Case, d.Document); err != nil {
+		if err := p.addDocument(d.loaded.scopedContext(ctx), d.loaded.Case, d.Document); err != nil {
 			return nil, err
 		}
 	}
 	p.Title = k.Title
 	if len(all) == 1 {
-		p.Title = all[0].m.Case.Number + " " + all[0].Title
+		p.Title = all[0].loaded.Case.Number + " " + all[0].Title
 	}
 	return &p.File, nil
 }
 
 // listDocuments returns a case's documents of one kind. It refuses a user who may not read that kind.
-func (s *Service) listDocuments(ctx context.Context, m Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
-	if !k.Serves(m.Case.Kind) {
+func (s *Service) listDocuments(ctx context.Context, loaded Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
+	if !k.Serves(loaded.Case.Kind) {
 		return nil, nil
 	}
-	c, err := s.loadDocumentCase(ctx, m)
+	c, err := s.loadDocumentCase(ctx, loaded)
 	if err == nil {
-		err = k.Allows(m.scopedContext(ctx), c)
+		err = k.Allows(loaded.scopedContext(ctx), c)
 	}
 	if err != nil {
 		return nil, err
 	}
 	c.Filter = filter
-	return k.List(m.scopedContext(ctx), c)
+	return k.List(loaded.scopedContext(ctx), c)
 }
 
 // archiveDocuments adds a case's existing, readable documents to list as Word attachments, except kinds marked NoArchive.
-func (s *Service) archiveDocuments(ctx context.Context, m Loaded, list *Archive) error {
-	return s.visitReadableDocuments(ctx, m, func(k document.Kind, d document.Document[any]) {
+func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Archive) error {
+	return s.visitReadableDocuments(ctx, loaded, func(k document.Kind, d document.Document[any]) {
 		if k.NoArchive || !d.Exists() {
 			return
 		}
-		query := url.Values{"case": {m.Case.Number}}
+		query := url.Values{"case": {loaded.Case.Number}}
 		if d.ID != "" {
 			query.Set("id", d.ID)
 		}
@@ -221,7 +221,7 @@ func (s *Service) archiveDocuments(ctx context.Context, m Loaded, list *Archive)
 			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),
 			Content: func(ctx context.Context) ([]byte, error) {
 				p := s.newPrinter(k, false)
-				if err := p.addDocument(m.scopedContext(ctx), m.Case, d); err != nil {
+				if err := p.addDocument(loaded.scopedContext(ctx), loaded.Case, d); err != nil {
 					return nil, err
 				}
 				return p.Word(), nil

@@ -17,8 +17,8 @@ import (
 )
 
 // scopedContext returns a context whose principal has only the posts that see the case. Routes that name several cases need it.
-func (m Loaded) scopedContext(ctx context.Context) context.Context {
-	return access.NewContext(ctx, m.who)
+func (loaded Loaded) scopedContext(ctx context.Context) context.Context {
+	return access.NewContext(ctx, loaded.who)
 }
 
 // printer fills documents of one kind into a file, and opens each version of a template once.

@@ -25,12 +25,12 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 // waiveOpinionForDoubt changes a, an answer without an opinion, if only a doubt (see filterDoubts), not the stage, requires an opinion:
 // it clears the requirement and adds the warning opinion.missing. Only the console insists on the opinion. Definitions are not affected,
 // nor is an answer that the task records in other words than the stage does: it is a decision of its own.
-func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)
 	asked, _ := procedure.Stage{Options: t.Options}.Option(a.Command.Answer)
 	isOwnDecision := asked.Said != "" && asked.Said != declared.Said
-	waived := known && !declared.Opinion && !isOwnDecision && m.proc.Definition == "" && isDecidingTask(t)
+	waived := known && !declared.Opinion && !isOwnDecision && loaded.proc.Definition == "" && isDecidingTask(t)
 	if !waived || !a.action.Needs.Opinion || strings.TrimSpace(a.Input.Opinion) != "" {
 		return
 	}
@@ -41,11 +41,11 @@ func (m Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 }
 
 // doubtsByTask returns the doubts about the answers of a case, without those about hidden fields.
-func (s *Service) doubtsByTask(ctx context.Context, m Loaded, hidden []string) (map[string][]procedure.Finding, error) {
-	if m.proc.Definition != "" && !slices.ContainsFunc(m.proc.Stages, procedure.Stage.CanPay) { // only its payments raise any
+func (s *Service) doubtsByTask(ctx context.Context, loaded Loaded, hidden []string) (map[string][]procedure.Finding, error) {
+	if loaded.proc.Definition != "" && !slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay) { // only its payments raise any
 		return nil, nil
 	}
-	answers, err := s.Reader.DoubtedAnswers(ctx, m.Case.Number)
+	answers, err := s.Reader.DoubtedAnswers(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -60,14 +60,14 @@ func (s *Service) doubtsByTask(ctx context.Context, m Loaded, hidden []string) (
 }
 
 // currentDoubts returns the doubts about the last answer of each stage. Those about a replaced answer stay in the case's events.
-func (s *Service) currentDoubts(ctx context.Context, m Loaded, hidden []string) ([]AnswerDoubt, error) {
-	doubts, err := s.doubtsByTask(ctx, m, hidden)
+func (s *Service) currentDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]AnswerDoubt, error) {
+	doubts, err := s.doubtsByTask(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
 	}
 	var standing []AnswerDoubt
-	for _, t := range m.Tasks {
-		if len(doubts[t.ID]) == 0 || m.lastAnswered(t.Stage).ID != t.ID {
+	for _, t := range loaded.Tasks {
+		if len(doubts[t.ID]) == 0 || loaded.lastAnswered(t.Stage).ID != t.ID {
 			continue
 		}
 		for _, f := range doubts[t.ID] {

@@ -98,36 +98,36 @@ func (s *Service) loadLooseFiles(ctx context.Context, ids []string) ([]record.At
 }
 
 // completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form layout and draft.
-func (s *Service) completeTaskView(ctx context.Context, m Loaded, v TaskView) (TaskView, error) {
+func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
 	if err != nil {
 		return v, err
 	}
 	if v.My && v.Unfinished() {
-		if v.Preparation, err = s.loadPreparedAnswer(ctx, m, v.Task); err != nil {
+		if v.Preparation, err = s.loadPreparedAnswer(ctx, loaded, v.Task); err != nil {
 			return v, err
 		}
-		v.Values, err = s.loadSetValues(ctx, m, v.Task)
+		v.Values, err = s.loadSetValues(ctx, loaded, v.Task)
 	}
-	if err != nil || !m.canFillForm(v.Task) {
+	if err != nil || !loaded.canFillForm(v.Task) {
 		return v, err
 	}
 	var locked []string
-	if lockedFields := s.Intakes[m.proc.Kind].LockedFields; lockedFields != nil {
-		if locked, err = lockedFields(ctx, m.Case.Number, v.Stage); err != nil {
+	if lockedFields := s.Intakes[loaded.proc.Kind].LockedFields; lockedFields != nil {
+		if locked, err = lockedFields(ctx, loaded.Case.Number, v.Stage); err != nil {
 			return v, err
 		}
 	}
-	if v.UI, err = m.proc.Layout(v.Stage, locked...); err != nil {
+	if v.UI, err = loaded.proc.Layout(v.Stage, locked...); err != nil {
 		return v, err
 	}
 	if v.Kept, err = s.loadAnswerDraft(ctx, v.ID); err != nil {
 		return v, err
 	}
 	if v.Kept == nil {
-		v.Kept, err = s.loadReturnedEntry(ctx, m, v.Task)
+		v.Kept, err = s.loadReturnedEntry(ctx, loaded, v.Task)
 		return v, err
 	}
-	v.Kept.Form, err = m.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, m.withheld.Names))
+	v.Kept.Form, err = loaded.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, loaded.withheld.Names))
 	return v, err
 }

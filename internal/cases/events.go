@@ -13,7 +13,7 @@ import (
 
 // Events returns up to limit events of a case after afterSeq, each with its sentence and without what the user may not read.
 func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
-	m, err := s.loadCurrent(ctx, number)
+	loaded, err := s.loadCurrent(ctx, number)
 	if err != nil {
 		return nil, err
 	}
@@ -21,59 +21,59 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
-	if m.Tasks, err = s.addNamedTasks(ctx, m, events); err != nil {
+	if loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events); err != nil {
 		return nil, err
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
-	files, err := s.filterEventAttachments(ctx, m, events, hidden)
+	files, err := s.filterEventAttachments(ctx, loaded, events, hidden)
 	if err != nil {
 		return nil, err
 	}
-	children, err := s.childTitles(ctx, m, events)
+	children, err := s.childTitles(ctx, loaded, events)
 	if err != nil {
 		return nil, err
 	}
-	units := m.who.Units()
-	doubts, err := s.doubtsByTask(ctx, m, hidden)
+	units := loaded.who.Units()
+	doubts, err := s.doubtsByTask(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
 	}
-	hidesSupplier, err := s.hasHiddenSupplier(ctx, m)
+	hidesSupplier, err := s.hasHiddenSupplier(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
-	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
+	hidesHashes, err := s.hidesHashes(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
 	}
-	changes, err := s.changesByEvent(ctx, m, events, hidden)
+	changes, err := s.changesByEvent(ctx, loaded, events, hidden)
 	if err != nil {
 		return nil, err
 	}
-	lines, alsoFor := []EventView{}, m.otherUnitsByTask()
+	lines, alsoFor := []EventView{}, loaded.otherUnitsByTask()
 	for _, e := range events {
 		if hidesSupplier {
 			e = eventWithoutSupplier(e)
 		}
 		if hidesHashes {
-			e = m.eventWithoutWithheld(e)
+			e = loaded.eventWithoutWithheld(e)
 		}
 		if e, err = redactEvent(e, hidden); err != nil {
 			return nil, err
 		}
 		line := EventView{Event: e, Changes: changes[e.Seq]}
 		line.Text, line.Icon = units.Sentence(e)
-		if line.Text, err = s.specifyUnmannedCause(ctx, m, e, line.Text); err != nil {
+		if line.Text, err = s.specifyUnmannedCause(ctx, loaded, e, line.Text); err != nil {
 			return nil, err
 		}
 		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
 			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
 		}
 		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
-		line.About = cmp.Or(m.describeEventTask(e), children[childNumber(e)])
+		line.About = cmp.Or(loaded.describeEventTask(e), children[childNumber(e)])
 		if e.Actor.User != "" && e.Actor.Role != "" {
 			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
 		}
@@ -84,20 +84,20 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 }
 
 // addNamedTasks returns the current tasks of a case together with the superseded ones that some of its events name.
-func (s *Service) addNamedTasks(ctx context.Context, m Loaded, events []procedure.Event) ([]record.Task, error) {
+func (s *Service) addNamedTasks(ctx context.Context, loaded Loaded, events []procedure.Event) ([]record.Task, error) {
 	for _, e := range events {
 		var p procedure.Tasked
-		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || m.findTask(p.Task).ID != "" {
+		if json.Unmarshal(e.Data, &p) != nil || p.Task == "" || loaded.findTask(p.Task).ID != "" {
 			continue
 		}
-		t, err := s.Reader.Task(ctx, m.who.Scope, p.Task)
+		t, err := s.Reader.Task(ctx, loaded.who.Scope, p.Task)
 		if err == nil {
-			m.Tasks = append(m.Tasks, m.redactTask(t))
+			loaded.Tasks = append(loaded.Tasks, loaded.redactTask(t))
 		} else if !procedure.IsNotFound(err) { // the id may be that of a copy
 			return nil, err
 		}
 	}
-	return m.Tasks, nil
+	return loaded.Tasks, nil
 }
 
 // taskEventTypes are the events that name a task by its id alone.
@@ -107,26 +107,26 @@ var taskEventTypes = []procedure.EventType{
 }
 
 // describeEventTask returns the holder and title of the task that an event names only by id (听雨社区「执行进展」), or "".
-func (m Loaded) describeEventTask(e procedure.Event) string {
+func (loaded Loaded) describeEventTask(e procedure.Event) string {
 	var p procedure.Tasked
 	if !slices.Contains(taskEventTypes, e.Type) || json.Unmarshal(e.Data, &p) != nil {
 		return ""
 	}
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
+	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == p.Task })
 	if i < 0 {
 		return "" // a copy
 	}
-	return m.Tasks[i].Holder.Title() + "「" + m.Tasks[i].Title + "」"
+	return loaded.Tasks[i].Holder.Title() + "「" + loaded.Tasks[i].Title + "」"
 }
 
 // Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
 // user may not read all that it covers.
 func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +134,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
-	hidesHashes, err := s.hidesHashes(ctx, m, hidden)
+	hidesHashes, err := s.hidesHashes(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
 	}

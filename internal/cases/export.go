@@ -29,19 +29,19 @@ type Export struct {
 // Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the user. It refuses if
 // any other field is hidden from the user, even an erased one, because hashes made by earlier program versions can confirm a guess.
 func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return Export{}, err
 	}
-	x := Export{Case: m.Case, reader: m}
-	if x.hidden, err = m.hiddenFields(); err != nil {
+	x := Export{Case: loaded.Case, reader: loaded}
+	if x.hidden, err = loaded.hiddenFields(); err != nil {
 		return Export{}, err
 	}
-	titles, _ := m.proc.Fields()
+	titles, _ := loaded.proc.Fields()
 	for _, field := range x.hidden {
-		if !slices.Contains(m.proc.Computed, field) {
+		if !slices.Contains(loaded.proc.Computed, field) {
 			return Export{}, procedure.Errorf(procedure.Forbidden, "archive.hidden",
-				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(m.exporterNames(), "、"))
+				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(loaded.exporterNames(), "、"))
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
@@ -49,18 +49,18 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	if err != nil {
 		return Export{}, err
 	}
-	x.hidesSupplier = slices.ContainsFunc(events, m.hidesSupplier)
+	x.hidesSupplier = slices.ContainsFunc(events, loaded.hidesSupplier)
 	if x.hidesSupplier {
 		x.Omitted = append(x.Omitted, "来函的供应商")
 	}
-	if x.hasWithheld, err = s.hasWithheld(ctx, m); err != nil {
+	if x.hasWithheld, err = s.hasWithheld(ctx, loaded); err != nil {
 		return Export{}, err
 	}
 	if x.hasWithheld {
 		x.Omitted = append(x.Omitted, "涉及个人情况的姓名或者意见")
 	}
-	x.Sensitive = m.listSensitiveTexts(events)
-	private, err := m.proc.Private()
+	x.Sensitive = loaded.listSensitiveTexts(events)
+	private, err := loaded.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
 	return x, err
 }
@@ -92,14 +92,14 @@ func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 }
 
 // exporterNames returns the names of the posts that may read every private field of the case.
-func (m Loaded) exporterNames() (names []string) {
-	if m.Case.Initiator != procedure.ResidentOf("").User {
+func (loaded Loaded) exporterNames() (names []string) {
+	if loaded.Case.Initiator != procedure.ResidentOf("").User {
 		names = append(names, "发起单位")
 	}
-	for _, t := range m.Tasks {
-		stage, known := m.proc.Stage(t.Stage)
+	for _, t := range loaded.Tasks {
+		stage, known := loaded.proc.Stage(t.Stage)
 		name := "办理「" + stage.Title + "」的岗位"
-		if hidden, _ := m.proc.Hidden([]string{t.Stage}); known && len(hidden) == 0 && !slices.Contains(names, name) {
+		if hidden, _ := loaded.proc.Hidden([]string{t.Stage}); known && len(hidden) == 0 && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

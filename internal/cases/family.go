@@ -214,11 +214,11 @@ func countChildren(children []record.Case) string {
 }
 
 // childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event concerns a child.
-func (s *Service) childTitles(ctx context.Context, m Loaded, events []procedure.Event) (map[string]string, error) {
+func (s *Service) childTitles(ctx context.Context, loaded Loaded, events []procedure.Event) (map[string]string, error) {
 	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childNumber(e) != "" }) {
 		return nil, nil
 	}
-	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
 	if family == nil {
 		return nil, err
 	}

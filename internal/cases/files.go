@@ -61,27 +61,27 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 // CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and of hidden fields
 // need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost no post since the upload.
 func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
-	m, err := s.loadCurrent(ctx, a.Case)
+	loaded, err := s.loadCurrent(ctx, a.Case)
 	if err != nil {
 		return err
 	}
-	if a.By == m.who.User.ID && m.who.Tenure().KeptAllPostsSince(a.Unit, a.At) {
+	if a.By == loaded.who.User.ID && loaded.who.Tenure().KeptAllPostsSince(a.Unit, a.At) {
 		return nil
 	}
 	if a.Ballot {
-		if may := s.extension(m.proc).MayReadBallotFiles; may != nil {
-			return may(m.scopedContext(ctx), a.Case)
+		if may := s.extension(loaded.proc).MayReadBallotFiles; may != nil {
+			return may(loaded.scopedContext(ctx), a.Case)
 		}
 		return procedure.ErrNotFound
 	}
-	if toConfirm, err := s.isFileToConfirm(ctx, m, a); toConfirm || err != nil {
+	if toConfirm, err := s.isFileToConfirm(ctx, loaded, a); toConfirm || err != nil {
 		return err
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return err
 	}
-	withheld, err := s.withheldFiles(ctx, m, hidden, a)
+	withheld, err := s.withheldFiles(ctx, loaded, hidden, a)
 	if isAttachmentHidden(a, withheld, hidden) {
 		return procedure.ErrNotFound
 	}

@@ -38,20 +38,20 @@ func markSeen(changes []FormChange, seen int64) []FormChange {
 
 // listFormChanges returns the changes between the versions of a form, newest first. What a step has only filled in is no change.
 // filing must be without the fields that the user may not read.
-func (s *Service) listFormChanges(ctx context.Context, m Loaded, filing FilingView) (all []FormChange, err error) {
+func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing FilingView) (all []FormChange, err error) {
 	layout := readFormLayout(filing)
 	for i := len(filing.Versions) - 1; i > 0; i-- {
 		v := filing.Versions[i]
 		was, now := layout.withDefaults(filing.Versions[i-1].Form), layout.withDefaults(v.Form)
 		var values []procedure.ChangedValue
-		for _, field := range m.listReplacedFields(v, was, now) {
-			values = append(values, m.describeReplacement(layout, field, was[field], now[field])...)
+		for _, field := range loaded.listReplacedFields(v, was, now) {
+			values = append(values, loaded.describeReplacement(layout, field, was[field], now[field])...)
 		}
 		if len(values) == 0 {
 			continue
 		}
 		change := FormChange{Version: v.Version, At: v.At, By: v.By, Values: values, seq: v.Seq}
-		if change.How, change.Why, err = s.loadReason(ctx, m, v); err != nil {
+		if change.How, change.Why, err = s.loadReason(ctx, loaded, v); err != nil {
 			return nil, err
 		}
 		all = append(all, change)
@@ -62,27 +62,27 @@ func (s *Service) listFormChanges(ctx context.Context, m Loaded, filing FilingVi
 // listReplacedFields returns the fields that the version v has changed. A correction and an amendment change whatever
 // differs. So do a decision and a resubmitted application, except for an empty field that their stage asks for. Another
 // answer changes neither an empty field, nor one that its stage asks for the first time or anew.
-func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]json.RawMessage) []string {
-	stage, _ := m.proc.Stage(v.Stage)
+func (loaded Loaded) listReplacedFields(v record.FormVersion, was, now map[string]json.RawMessage) []string {
+	stage, _ := loaded.proc.Stage(v.Stage)
 	amends := v.Correction || stage.Optional || stage.Decides || rewritesApplication(stage)
-	isRepeated := slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
+	isRepeated := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 		return t.Stage == v.Stage && t.Round > 1 && !t.OpenedAt.After(v.At)
-	}) || slices.ContainsFunc(m.stages, func(s record.Stage) bool { // the tasks of that round may be superseded
+	}) || slices.ContainsFunc(loaded.stages, func(s record.Stage) bool { // the tasks of that round may be superseded
 		return s.Stage == v.Stage && s.Round > 1 && !s.Entered.After(v.At)
 	})
 	// A definition's stage starts again from its former values. One in Go that is Anew records another meeting or opening.
-	replacesOwn := isRepeated && (!stage.Anew || m.proc.Definition != "")
+	replacesOwn := isRepeated && (!stage.Anew || loaded.proc.Definition != "")
 	inEither := maps.Clone(was)
 	maps.Copy(inEither, now)
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(inEither)), func(field string) bool {
 		switch {
-		case m.proc.SaysTheSame(field, was[field], now[field]):
+		case loaded.proc.SaysTheSame(field, was[field], now[field]):
 			return true
-		case m.proc.Definition == "" && slices.Contains(m.proc.Computed, field):
+		case loaded.proc.Definition == "" && slices.Contains(loaded.proc.Computed, field):
 			return true
 		case strings.HasPrefix(field, procedure.TablePrefix): // each answer adds the row of its unit or period
 			return !v.Correction
-		case now[field] == nil && !v.Correction && m.isOfAnotherStagesRound(field, stage):
+		case now[field] == nil && !v.Correction && loaded.isOfAnotherStagesRound(field, stage):
 			return true
 		case amends:
 			isFilledIn := was[field] == nil && slices.Contains(stage.Asks, field)
@@ -94,16 +94,16 @@ func (m Loaded) listReplacedFields(v record.FormVersion, was, now map[string]jso
 
 // isOfAnotherStagesRound reports whether a field records one round of another stage than s, such as the bidders of an opening.
 // If an answer to s clears it, a new round has begun, and nobody has changed the former one.
-func (m Loaded) isOfAnotherStagesRound(field string, s procedure.Stage) bool {
+func (loaded Loaded) isOfAnotherStagesRound(field string, s procedure.Stage) bool {
 	if slices.Contains(s.Asks, field) || slices.Contains(s.Writes, field) {
 		return false
 	}
-	return slices.ContainsFunc(m.proc.Stages, func(o procedure.Stage) bool { return o.Anew && slices.Contains(o.Asks, field) })
+	return slices.ContainsFunc(loaded.proc.Stages, func(o procedure.Stage) bool { return o.Anew && slices.Contains(o.Asks, field) })
 }
 
 // describeReplacement returns how a field's value has changed, in words. Of a set, and of a list that has grown or shrunk,
 // it names only the items that differ.
-func (m Loaded) describeReplacement(layout formLayout, field string, was, now json.RawMessage) []procedure.ChangedValue {
+func (loaded Loaded) describeReplacement(layout formLayout, field string, was, now json.RawMessage) []procedure.ChangedValue {
 	title := cmp.Or(layout.Properties[field].Title, field)
 	var old, current []json.RawMessage
 	areLists := json.Unmarshal(was, &old) == nil && json.Unmarshal(now, &current) == nil
@@ -112,10 +112,10 @@ func (m Loaded) describeReplacement(layout formLayout, field string, was, now js
 	}
 	matchesByPosition := len(old) == len(current) && !layout.Properties[field].UniqueItems
 	if !areLists || matchesByPosition || len(old) == 0 || len(current) == 0 {
-		return m.describeChanges(formOf(field, was), formOf(field, now), nil)
+		return loaded.describeChanges(formOf(field, was), formOf(field, now), nil)
 	}
 	removed, added := itemsNotIn(old, current), itemsNotIn(current, old)
-	change := procedure.ChangedValue{Field: field, Title: title, Was: m.nameItems(field, removed), Now: m.nameItems(field, added)}
+	change := procedure.ChangedValue{Field: field, Title: title, Was: loaded.nameItems(field, removed), Now: loaded.nameItems(field, added)}
 	switch {
 	case len(removed) == 0:
 		change.Now = "增加 " + change.Now
@@ -129,7 +129,7 @@ func (m Loaded) describeReplacement(layout formLayout, field string, was, now js
 }
 
 // nameItems returns some items of a list field in words, rows by their names if they have any; "" if there are none.
-func (m Loaded) nameItems(field string, items []json.RawMessage) string {
+func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
 	named := slicex.Map(items, func(item json.RawMessage) json.RawMessage {
 		if name := decodeFields(item)["name"]; name != nil {
 			return name
@@ -137,7 +137,7 @@ func (m Loaded) nameItems(field string, items []json.RawMessage) string {
 		return item
 	})
 	list, _ := json.Marshal(named) // the items are valid JSON
-	texts := slicex.Map(m.describeChanges(json.RawMessage("{}"), formOf(field, list), nil), func(c procedure.ChangedValue) string { return c.Now })
+	texts := slicex.Map(loaded.describeChanges(json.RawMessage("{}"), formOf(field, list), nil), func(c procedure.ChangedValue) string { return c.Now })
 	return strings.Join(texts, "、")
 }
 
@@ -160,8 +160,8 @@ func formOf(field string, value json.RawMessage) json.RawMessage {
 }
 
 // loadReason returns the step that has brought a version of the form, and the opinion or the reason that came with it.
-func (s *Service) loadReason(ctx context.Context, m Loaded, v record.FormVersion) (how, why string, err error) {
-	events, err := s.Reader.Events(ctx, m.Case.Number, v.Seq-1, 1)
+func (s *Service) loadReason(ctx context.Context, loaded Loaded, v record.FormVersion) (how, why string, err error) {
+	events, err := s.Reader.Events(ctx, loaded.Case.Number, v.Seq-1, 1)
 	if err != nil || len(events) == 0 {
 		return "", "", err
 	}
@@ -170,14 +170,14 @@ func (s *Service) loadReason(ctx context.Context, m Loaded, v record.FormVersion
 	}
 	made, isCorrection := events[0].AsCorrected()
 	if !isCorrection {
-		if m.Tasks, err = s.addNamedTasks(ctx, m, events); err != nil {
+		if loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events); err != nil {
 			return "", "", err
 		}
-		t := m.findTask(answeredTask(events[0]))
+		t := loaded.findTask(answeredTask(events[0]))
 		return t.Title, t.Opinion, nil
 	}
 	if made.Proposal != 0 {
-		if events, err = s.Reader.Events(ctx, m.Case.Number, made.Proposal-1, 1); err != nil || len(events) == 0 {
+		if events, err = s.Reader.Events(ctx, loaded.Case.Number, made.Proposal-1, 1); err != nil || len(events) == 0 {
 			return "", "", err
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // Graph returns the graph of a case that the session sees, with its marks.
 func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return procedure.Graph{}, err
 	}
@@ -23,7 +23,7 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
-	path, err := s.tracePath(ctx, m, events)
+	path, err := s.tracePath(ctx, loaded, events)
 	if err != nil {
 		return procedure.Graph{}, err
 	}
@@ -31,9 +31,9 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
-	g := path.Marked(m.proc, filing)
+	g := path.Marked(loaded.proc, filing)
 	for _, step := range g.Steps {
-		m.addTasksToMark(step)
+		loaded.addTasksToMark(step)
 	}
 	return *g, nil
 }
@@ -62,14 +62,14 @@ func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure
 }
 
 // addTasksToMark adds to the mark of a step who has answered it or is awaited, its deadline, and its clocks.
-func (m Loaded) addTasksToMark(step procedure.GraphStep) {
+func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
 	mark := step.Mark
 	var holders []string
 	for _, what := range step.Waits {
 		mark.Clocks = append(mark.Clocks, strings.TrimSuffix(what, "*")) // the clock of a display has the code of its wait
 	}
 	listed := map[string]bool{}
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		if !slices.Contains(step.Stages, t.Stage) {
 			continue
 		}
@@ -80,7 +80,7 @@ func (m Loaded) addTasksToMark(step procedure.GraphStep) {
 		isAwaited := mark.State == procedure.MarkCurrent && t.Unfinished()
 		if isAwaited && t.Due != nil {
 			mark.Day = min(cmp.Or(mark.Day, t.Day), t.Day)
-			mark.Late = mark.Late || !t.Due.After(m.now)
+			mark.Late = mark.Late || !t.Due.After(loaded.now)
 		}
 		mark.Late = mark.Late || (isAwaited && t.Missed != nil)
 		hasAnswered := mark.State == procedure.MarkDone && t.State == record.TaskDone && t.Added == "" &&

@@ -13,10 +13,10 @@ import (
 
 // tracePath returns the path of a case, which knows the answers that no longer stand. The header, the flow picture and the approval
 // form all read it.
-func (s *Service) tracePath(ctx context.Context, m Loaded, events []procedure.Event) (*casepath.Path, error) {
+func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedure.Event) (*casepath.Path, error) {
 	var d *flow.Definition // nil for a built-in procedure
-	if m.proc.Definition != "" {
-		published, err := s.Definitions.Published(ctx, m.proc.Kind, m.proc.Version)
+	if loaded.proc.Definition != "" {
+		published, err := s.Definitions.Published(ctx, loaded.proc.Kind, loaded.proc.Version)
 		if published == nil {
 			return nil, cmp.Or[error](err, ErrNoProcedure)
 		}
@@ -24,7 +24,7 @@ func (s *Service) tracePath(ctx context.Context, m Loaded, events []procedure.Ev
 	}
 	u := casepath.Undoing{Reworks: map[int64]casepath.Rework{}}
 	u.Returns = func(name string, answer procedure.Answer) bool {
-		stage, _ := m.proc.Stage(name)
+		stage, _ := loaded.proc.Stage(name)
 		option, isOffered := stage.Option(answer)
 		if isOffered && d != nil && d.Stage(name) != nil && d.Stage(name).Answer(answer) != nil {
 			means := d.Stage(name).Answer(answer).Means
@@ -34,18 +34,18 @@ func (s *Service) tracePath(ctx context.Context, m Loaded, events []procedure.Ev
 	}
 	for _, e := range events {
 		if made, _ := e.AsCorrected(); made.GoesBack {
-			rework, err := s.readRework(ctx, m, d, events[:e.Seq])
+			rework, err := s.readRework(ctx, loaded, d, events[:e.Seq])
 			if err != nil {
 				return nil, err
 			}
 			u.Reworks[e.Seq] = rework
 		}
 	}
-	return casepath.Trace(graph.Clone(m.proc.Graph), procedure.Restate(events), u)
+	return casepath.Trace(graph.Clone(loaded.proc.Graph), procedure.Restate(events), u)
 }
 
 // readRework returns the stages that a correction, the last of events, has asked again or taken off the path. d may be nil.
-func (s *Service) readRework(ctx context.Context, m Loaded, d *flow.Definition, events []procedure.Event) (r casepath.Rework, _ error) {
+func (s *Service) readRework(ctx context.Context, loaded Loaded, d *flow.Definition, events []procedure.Event) (r casepath.Rework, _ error) {
 	last := events[len(events)-1]
 	made, err := s.Reader.Command(ctx, last.Command)
 	if err != nil {
@@ -53,7 +53,7 @@ func (s *Service) readRework(ctx context.Context, m Loaded, d *flow.Definition, 
 	}
 	correction, rework := *made.Correction, *cmp.Or(made.Correction.Rework, &procedure.Rework{})
 	if corrected, _ := last.AsCorrected(); corrected.Proposal != 0 {
-		rework.Stages = slices.Concat(rework.Stages, m.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
+		rework.Stages = slices.Concat(rework.Stages, loaded.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
 	}
 	r.Stages, correction.Rework = rework.Stages, &rework
 	if d != nil {
@@ -66,7 +66,7 @@ func (s *Service) readRework(ctx context.Context, m Loaded, d *flow.Definition, 
 	before, err := procedure.FilingOf(events)
 	after := before
 	before.Facts, after.Facts = correction.FactsBefore, made.Amended.Facts
-	for _, step := range graph.Clone(m.proc.Graph).Steps {
+	for _, step := range graph.Clone(loaded.proc.Graph).Steps {
 		if step.Applies != nil && step.Applies(before) && !step.Applies(after) {
 			r.Stages = append(r.Stages, step.Stages...)
 		}
@@ -75,9 +75,9 @@ func (s *Service) readRework(ctx context.Context, m Loaded, d *flow.Definition, 
 }
 
 // listReconsidered returns the stages of the confirmers who ask in events to decide again. The stored Rework lacks them.
-func (m Loaded) listReconsidered(confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
+func (loaded Loaded) listReconsidered(confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
 	for _, e := range events {
-		t := m.findTask(answeredTask(e))
+		t := loaded.findTask(answeredTask(e))
 		i := slices.IndexFunc(confirmers, func(c procedure.Confirmer) bool { return t.WasOpenedFor(c.Holder) })
 		if i >= 0 && t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider {
 			stages = append(stages, confirmers[i].Review)

@@ -9,37 +9,37 @@ import (
 )
 
 // checkImpartial refuses an intervention (record.IsIntervention) to a party to the case.
-func (m Loaded) checkImpartial() *procedure.Error {
-	why := m.describeInterest(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts))
+func (loaded Loaded) checkImpartial() *procedure.Error {
+	why := loaded.describeInterest(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts))
 	if why == "" {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "case.recused",
-		"您%s，应当回避。终止、退回 %s 要由别的同事提出和复核；这个岗位没有别人的，请系统管理员再任命一位。", why, m.Case.Number)
+		"您%s，应当回避。终止、退回 %s 要由别的同事提出和复核；这个岗位没有别人的，请系统管理员再任命一位。", why, loaded.Case.Number)
 }
 
 // describeInterest says in Chinese why a person is a party to the case, or returns "". Parties are its applicant and those whom its
 // form names. The applicant's colleagues are none, because an operator may work in the only street of an installation.
-func (m Loaded) describeInterest(person procedure.Person) string {
-	kinds := slicex.Map(m.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
-	return procedure.NewRecusal(m.Case.Filer(), true, kinds, m.parties).Reason(person, m.Case.Unit)
+func (loaded Loaded) describeInterest(person procedure.Person) string {
+	kinds := slicex.Map(loaded.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
+	return procedure.NewRecusal(loaded.Case.Filer(), true, kinds, loaded.parties).Reason(person, loaded.Case.Unit)
 }
 
 // CheckImpartial returns a refusal if the session's user is a party to a case, and so may not approve an intervention in it.
 // It applies no scope.
 func (s *Service) CheckImpartial(ctx context.Context, number string) (*procedure.Error, error) {
-	m, err := s.loadWithParties(ctx, number)
-	if m == nil || err != nil {
+	loaded, err := s.loadWithParties(ctx, number)
+	if loaded == nil || err != nil {
 		return nil, err
 	}
-	m.who = access.From(ctx)
-	return m.checkImpartial(), nil
+	loaded.who = access.From(ctx)
+	return loaded.checkImpartial(), nil
 }
 
 // FindParties returns those of some users who are parties to a case. It applies no scope.
 func (s *Service) FindParties(ctx context.Context, number string, users ...string) (parties []string, _ error) {
-	m, err := s.loadWithParties(ctx, number)
-	if m == nil || err != nil {
+	loaded, err := s.loadWithParties(ctx, number)
+	if loaded == nil || err != nil {
 		return nil, err
 	}
 	for _, user := range users {
@@ -47,7 +47,7 @@ func (s *Service) FindParties(ctx context.Context, number string, users ...strin
 		if err != nil {
 			return nil, err
 		}
-		if m.describeInterest(newPerson(user, a.User.Name, a.Posts)) != "" {
+		if loaded.describeInterest(newPerson(user, a.User.Name, a.Posts)) != "" {
 			parties = append(parties, user)
 		}
 	}
@@ -64,12 +64,12 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 	if err != nil {
 		return nil, err
 	}
-	m := &Loaded{Case: desk.Case}
-	if m.proc, err = s.ProcedureOf(ctx, m.Case.Kind, m.Case.Version); err == nil {
-		m.parties, err = s.loadParties(ctx, m.proc, number, s.lazyForm(ctx, number))
+	loaded := &Loaded{Case: desk.Case}
+	if loaded.proc, err = s.ProcedureOf(ctx, loaded.Case.Kind, loaded.Case.Version); err == nil {
+		loaded.parties, err = s.loadParties(ctx, loaded.proc, number, s.lazyForm(ctx, number))
 	}
 	if procedure.IsNotFound(err) {
-		return m, nil
+		return loaded, nil
 	}
-	return m, err
+	return loaded, err
 }

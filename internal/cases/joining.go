@@ -30,35 +30,35 @@ const (
 // Duplicates lists up to maxDuplicates earlier cases to which a task's case can be joined (并案), the most similar title first.
 // It returns nil unless the user holds the task, and the task is open and has an answer that joins.
 func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase, error) {
-	m, t, err := s.loadTask(ctx, task)
-	if err != nil || !t.Unfinished() || !m.holdsTask(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
+	loaded, t, err := s.loadTask(ctx, task)
+	if err != nil || !t.Unfinished() || !loaded.holdsTask(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
 		return nil, err
 	}
-	own, err := s.classifyCase(ctx, m.Case)
+	own, err := s.classifyCase(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}
-	filter := record.CaseFilter{Kind: m.Case.Kind, Open: new(true), Area: own.Community, Sort: "started", Limit: 200}
+	filter := record.CaseFilter{Kind: loaded.Case.Kind, Open: new(true), Area: own.Community, Sort: "started", Limit: 200}
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		filter.After = after
-		return s.Lists.Cases(ctx, m.who.Scope, filter)
+		return s.Lists.Cases(ctx, loaded.who.Scope, filter)
 	})
 	if err != nil {
 		return nil, err
 	}
 	scores := map[string]int{}
-	for _, k := range open {
-		scores[k.Number] = similarity(m.Case.Title, k.Title)
+	for _, c := range open {
+		scores[c.Number] = similarity(loaded.Case.Title, c.Title)
 	}
-	open = slices.DeleteFunc(open, func(k record.Case) bool { return k.JoinedTo != "" || !isFiledBefore(k, m.Case) })
+	open = slices.DeleteFunc(open, func(c record.Case) bool { return c.JoinedTo != "" || !isFiledBefore(c, loaded.Case) })
 	slices.SortFunc(open, func(a, b record.Case) int {
 		return cmp.Or(scores[b.Number]-scores[a.Number], a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number))
 	})
 	var found []DuplicateCase
-	for _, k := range open {
-		switch err := s.checkLeadCase(ctx, m, own, k.Number); {
+	for _, c := range open {
+		switch err := s.checkLeadCase(ctx, loaded, own, c.Number); {
 		case err == nil:
-			found = append(found, DuplicateCase{Number: k.Number, Title: k.Title, StartedAt: k.StartedAt, Joined: len(k.Joined), Likely: scores[k.Number] >= minLikelySimilarity})
+			found = append(found, DuplicateCase{Number: c.Number, Title: c.Title, StartedAt: c.StartedAt, Joined: len(c.Joined), Likely: scores[c.Number] >= minLikelySimilarity})
 		case procedure.AsError(err) == nil:
 			return nil, err
 		}
@@ -95,8 +95,8 @@ func isFiledBefore(a, b record.Case) bool {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number)) < 0
 }
 
-func (s *Service) loadDefinition(ctx context.Context, k record.Case) (*flow.Definition, error) {
-	published, err := s.Definitions.Published(ctx, k.Kind, k.Version)
+func (s *Service) loadDefinition(ctx context.Context, c record.Case) (*flow.Definition, error) {
+	published, err := s.Definitions.Published(ctx, c.Kind, c.Version)
 	if published == nil {
 		return nil, cmp.Or[error](err, ErrNoProcedure)
 	}
@@ -104,17 +104,17 @@ func (s *Service) loadDefinition(ctx context.Context, k record.Case) (*flow.Defi
 }
 
 // classifyCase returns how a case's definition classifies its form: the community, and whether it is urgent or a complaint.
-func (s *Service) classifyCase(ctx context.Context, k record.Case) (flow.Class, error) {
-	d, err := s.loadDefinition(ctx, k)
+func (s *Service) classifyCase(ctx context.Context, c record.Case) (flow.Class, error) {
+	d, err := s.loadDefinition(ctx, c)
 	if err != nil {
 		return flow.Class{}, err
 	}
-	form, err := s.Reader.CaseForm(ctx, k.Number)
+	form, err := s.Reader.CaseForm(ctx, c.Number)
 	return d.Classify(form), err
 }
 
 // checkJoin validates lead, the number of the case to join (并案): an answer o that joins needs a valid one, and any other needs "".
-func (s *Service) checkJoin(ctx context.Context, m Loaded, o Action, lead string) error {
+func (s *Service) checkJoin(ctx context.Context, loaded Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":
 		return nil
@@ -123,16 +123,16 @@ func (s *Service) checkJoin(ctx context.Context, m Loaded, o Action, lead string
 	case lead == "":
 		return procedure.Invalidf("join.choice", "请选择并入哪一件。")
 	}
-	own, err := s.classifyCase(ctx, m.Case)
+	own, err := s.classifyCase(ctx, loaded.Case)
 	if err != nil {
 		return err
 	}
-	return s.checkLeadCase(ctx, m, own, lead)
+	return s.checkLeadCase(ctx, loaded, own, lead)
 }
 
-// checkLeadCase returns why m's case, whose class is own, cannot be joined to the case with the given number, or nil.
-func (s *Service) checkLeadCase(ctx context.Context, m Loaded, own flow.Class, number string) error {
-	desk, err := s.Reader.CaseDesk(ctx, m.who.Scope, number)
+// checkLeadCase returns why the case, whose class is own, cannot be joined to the case with the given number, or nil.
+func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Class, number string) error {
+	desk, err := s.Reader.CaseDesk(ctx, loaded.who.Scope, number)
 	if err != nil && procedure.AsError(err) == nil {
 		return err
 	}
@@ -141,9 +141,9 @@ func (s *Service) checkLeadCase(ctx context.Context, m Loaded, own flow.Class, n
 		return t.Unfinished() && slices.ContainsFunc(t.Options, procedure.Option.IsCallBack)
 	}
 	switch {
-	case err != nil || lead.Kind != m.Case.Kind:
-		return procedure.Invalidf("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", m.proc.Name)
-	case !isFiledBefore(lead, m.Case):
+	case err != nil || lead.Kind != loaded.Case.Kind:
+		return procedure.Invalidf("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", loaded.proc.Name)
+	case !isFiledBefore(lead, loaded.Case):
 		return procedure.Invalidf("join.later", "只能并入先登记的那一件。请打开后登记的那一件，把它并入本件。")
 	case !lead.State.Open() || slices.ContainsFunc(desk.Tasks, asksResident):
 		return procedure.Conflictf("join.answered", "%s 已经答复居民或者已经结束，本件请单独办理。", number)
@@ -172,13 +172,13 @@ func (s *Service) checkLeadCase(ctx context.Context, m Loaded, own flow.Class, n
 
 // separateActions returns a list with the one action that separates a joined case (并案), or nil unless the case is open and joined. The
 // action is refused except for past and present holders of the case's tasks, the post that may pause its clocks, and operators.
-func (m Loaded) separateActions() []Action {
-	if m.Case.JoinedTo == "" || !m.Case.State.Open() {
+func (loaded Loaded) separateActions() []Action {
+	if loaded.Case.JoinedTo == "" || !loaded.Case.State.Open() {
 		return nil
 	}
-	o := m.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件回到并案以前的环节，单独办理。")
-	if !slices.ContainsFunc(m.Tasks, m.holdsTask) && !m.who.Has(procedure.Operator, cmp.Or(m.proc.Pauses, procedure.Operator)) {
-		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler", "办理过本件的岗位和%s才能撤销并案。", cmp.Or(m.proc.Pauses, procedure.Operator).Title()))
+	o := loaded.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件回到并案以前的环节，单独办理。")
+	if !slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) && !loaded.who.Has(procedure.Operator, cmp.Or(loaded.proc.Pauses, procedure.Operator)) {
+		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler", "办理过本件的岗位和%s才能撤销并案。", cmp.Or(loaded.proc.Pauses, procedure.Operator).Title()))
 	}
 	return []Action{o}
 }

@@ -11,19 +11,19 @@ import (
 )
 
 // loadSetValues returns the readable values entered so far for a task's unit or period, or nil if the task is for the whole case.
-func (s *Service) loadSetValues(ctx context.Context, m Loaded, t record.Task) (map[string]any, error) {
+func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Task) (map[string]any, error) {
 	if t.Set == (procedure.Set{}) {
 		return nil, nil
 	}
-	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
 	values := map[string]any{}
-	for field, value := range m.proc.OwnValues(t.Stage, t.Set, stored) {
+	for field, value := range loaded.proc.OwnValues(t.Stage, t.Set, stored) {
 		values[field] = value
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	for _, field := range hidden {
 		delete(values, field)
 	}
@@ -32,14 +32,14 @@ func (s *Service) loadSetValues(ctx context.Context, m Loaded, t record.Task) (m
 
 // restoreTypedForm returns a draft's form (kept) as the user typed it: it removes hidden fields, and copies the values of t's unit
 // or period from their table row to the top level. The form is unchanged unless the stage's lane has own values or there are tables.
-func (m Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
+func (loaded Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
-	stage, _ := m.proc.Stage(t.Stage)
-	if (!stage.Lane.Own && len(m.proc.Tables) == 0) || json.Unmarshal(kept, &form) != nil || form == nil {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if (!stage.Lane.Own && len(loaded.proc.Tables) == 0) || json.Unmarshal(kept, &form) != nil || form == nil {
 		return kept, nil
 	}
-	maps.Copy(form, m.proc.OwnValues(t.Stage, t.Set, kept))
-	hidden, err := m.hiddenFields()
+	maps.Copy(form, loaded.proc.OwnValues(t.Stage, t.Set, kept))
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
@@ -51,10 +51,10 @@ func (m Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawM
 
 // ownSets returns the units and periods for which the user's post has filled in a table; none for any other field. The user reads
 // and corrects these rows even if the table is hidden.
-func (m Loaded) ownSets(field string) (sets []procedure.Set) {
-	for _, t := range m.Tasks {
-		fills := slices.ContainsFunc(m.proc.Tables, func(table procedure.Table) bool { return table.Name == field && table.Stage == t.Stage })
-		if fills && t.State == record.TaskDone && m.holdsAssignedPost(t) && m.checkTaskRecusal(t) == nil {
+func (loaded Loaded) ownSets(field string) (sets []procedure.Set) {
+	for _, t := range loaded.Tasks {
+		fills := slices.ContainsFunc(loaded.proc.Tables, func(table procedure.Table) bool { return table.Name == field && table.Stage == t.Stage })
+		if fills && t.State == record.TaskDone && loaded.holdsAssignedPost(t) && loaded.checkTaskRecusal(t) == nil {
 			sets = append(sets, t.Set)
 		}
 	}
@@ -62,17 +62,17 @@ func (m Loaded) ownSets(field string) (sets []procedure.Set) {
 }
 
 // whollyHidden returns those of the hidden fields of which the user reads no row either.
-func (m Loaded) whollyHidden(hidden []string) []string {
-	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return len(m.ownSets(field)) > 0 })
+func (loaded Loaded) whollyHidden(hidden []string) []string {
+	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return len(loaded.ownSets(field)) > 0 })
 }
 
 // withOwnRows returns a form without the hidden fields, but with the user's own rows of the hidden tables.
-func (m Loaded) withOwnRows(form json.RawMessage, hidden []string) (json.RawMessage, error) {
+func (loaded Loaded) withOwnRows(form json.RawMessage, hidden []string) (json.RawMessage, error) {
 	return editMembers(form, func(field string, value json.RawMessage) (json.RawMessage, error) {
 		if !slices.Contains(hidden, field) {
 			return value, nil
 		}
-		if sets := m.ownSets(field); len(sets) > 0 {
+		if sets := loaded.ownSets(field); len(sets) > 0 {
 			return procedure.RowsOf(value, sets), nil
 		}
 		return nil, nil

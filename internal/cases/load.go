@@ -26,27 +26,27 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 	if abridged {
 		read = s.Reader.CurrentDesk
 	}
-	m, err := s.loadForActing(ctx, number, read)
+	loaded, err := s.loadForActing(ctx, number, read)
 	if err != nil {
-		return m, err
+		return loaded, err
 	}
 	if abridged {
-		ofTasks := slicex.Map(m.Tasks, func(t record.Task) string { return t.Clock })
-		ofStages := slicex.Map(m.proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
-		m.deadlines, err = s.Reader.CurrentDeadlines(ctx, number, slices.Concat(ofTasks, ofStages))
+		ofTasks := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Clock })
+		ofStages := slicex.Map(loaded.proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
+		loaded.deadlines, err = s.Reader.CurrentDeadlines(ctx, number, slices.Concat(ofTasks, ofStages))
 	} else {
-		m.deadlines, err = s.Reader.CaseDeadlines(ctx, number)
+		loaded.deadlines, err = s.Reader.CaseDeadlines(ctx, number)
 	}
 	if err != nil {
-		return m, err
+		return loaded, err
 	}
-	if m.deadlines, err = s.prepareDeadlinesForDisplay(ctx, number, m.deadlines); err != nil {
-		return m, err
+	if loaded.deadlines, err = s.prepareDeadlinesForDisplay(ctx, number, loaded.deadlines); err != nil {
+		return loaded, err
 	}
-	if m.who.Has(procedure.Operator) { // only an operator republishes a notice
-		m.Notices, err = s.Reader.CaseNotices(ctx, number)
+	if loaded.who.Has(procedure.Operator) { // only an operator republishes a notice
+		loaded.Notices, err = s.Reader.CaseNotices(ctx, number)
 	}
-	return m, err
+	return loaded, err
 }
 
 // loadForReading loads a case that the user sees, with enough data to decide what the user may read, but not to list actions.
@@ -69,14 +69,14 @@ func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) 
 	if err != nil {
 		return Loaded{}, err
 	}
-	m, err := s.loadFrom(ctx, desk)
+	loaded, err := s.loadFrom(ctx, desk)
 	if err != nil {
-		return m, err
+		return loaded, err
 	}
-	if m.who, err = s.Access.ForCase(ctx, who, number); err != nil {
-		return m, err
+	if loaded.who, err = s.Access.ForCase(ctx, who, number); err != nil {
+		return loaded, err
 	}
-	return s.applyWithheld(ctx, m)
+	return s.applyWithheld(ctx, loaded)
 }
 
 // loadWithoutDeadlines is Load without the deadlines and notices, on which the actions on a task do not depend.
@@ -86,15 +86,15 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 
 // loadForActing loads a case like loadDesk, and adds the state of its amendments and its blocked answers.
 func (s *Service) loadForActing(ctx context.Context, number string, read deskReader) (Loaded, error) {
-	m, err := s.loadDesk(ctx, number, read)
+	loaded, err := s.loadDesk(ctx, number, read)
 	if err != nil {
-		return m, err
+		return loaded, err
 	}
-	if m, err = s.loadAmendmentState(ctx, m); err != nil {
-		return m, err
+	if loaded, err = s.loadAmendmentState(ctx, loaded); err != nil {
+		return loaded, err
 	}
-	m.blockers, err = s.loadBlockers(ctx, m.proc, m.Tasks)
-	return m, err
+	loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks)
+	return loaded, err
 }
 
 // Loaded is a case with the data from which its actions are computed. It is pure data, with no reader and no clock.
@@ -126,55 +126,55 @@ type Loaded struct {
 	snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
 }
 
-// withoutSuperseded returns m without the tasks that a later round has repeated: see record.Desk.Superseded.
-func (m Loaded) withoutSuperseded() Loaded {
-	if len(m.superseded) == 0 {
-		return m
+// withoutSuperseded returns the case without the tasks that a later round has repeated: see record.Desk.Superseded.
+func (loaded Loaded) withoutSuperseded() Loaded {
+	if len(loaded.superseded) == 0 {
+		return loaded
 	}
-	all := m.Tasks
-	m.Tasks = nil
+	all := loaded.Tasks
+	loaded.Tasks = nil
 	for i, t := range all {
-		if _, superseded := slices.BinarySearch(m.superseded, i); !superseded {
-			m.Tasks = append(m.Tasks, t)
+		if _, superseded := slices.BinarySearch(loaded.superseded, i); !superseded {
+			loaded.Tasks = append(loaded.Tasks, t)
 		}
 	}
-	m.superseded = nil
-	m.snapshot = nil
-	return m
+	loaded.superseded = nil
+	loaded.snapshot = nil
+	return loaded
 }
 
-// withSnapshot returns m with its snapshot built, so that all actions of a page share one.
-func (m Loaded) withSnapshot() Loaded {
-	if m.snapshot == nil {
-		d := record.Desk{Case: m.Case, Tasks: m.Tasks, Stages: m.stages, Waits: m.amendState.waits}.Snapshot(m.proc, m.deadlines, m.now)
-		d.Figures, d.Units = m.amendState.figures, m.amendState.units
-		d.Displayed = slices.ContainsFunc(m.Notices, hasDisplayPeriod)
-		m.snapshot = &d
+// withSnapshot returns the case with its snapshot built, so that all actions of a page share one.
+func (loaded Loaded) withSnapshot() Loaded {
+	if loaded.snapshot == nil {
+		d := record.Desk{Case: loaded.Case, Tasks: loaded.Tasks, Stages: loaded.stages, Waits: loaded.amendState.waits}.Snapshot(loaded.proc, loaded.deadlines, loaded.now)
+		d.Figures, d.Units = loaded.amendState.figures, loaded.amendState.units
+		d.Displayed = slices.ContainsFunc(loaded.Notices, hasDisplayPeriod)
+		loaded.snapshot = &d
 	}
-	return m
+	return loaded
 }
 
 // loadFrom builds a Loaded from a case and its tasks (desk), and loads its procedure, pinned rules and parties. It sets no principal.
-func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (m Loaded, err error) {
-	m = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages, superseded: desk.Superseded}
-	if m.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
-		return m, err
+func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded, err error) {
+	loaded = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages, superseded: desk.Superseded}
+	if loaded.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
+		return loaded, err
 	}
-	if m, err = s.applyPinnedRules(ctx, m); err != nil {
-		return m, err
+	if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
+		return loaded, err
 	}
 	form := s.lazyForm(ctx, desk.Case.Number)
-	if m.uncomputed, err = uncomputedFields(m.proc, form); err != nil {
-		return m, err
+	if loaded.uncomputed, err = uncomputedFields(loaded.proc, form); err != nil {
+		return loaded, err
 	}
-	if m.correctors, err = s.loadCorrectors(ctx, m); err != nil {
-		return m, err
+	if loaded.correctors, err = s.loadCorrectors(ctx, loaded); err != nil {
+		return loaded, err
 	}
-	if m.authors, err = s.loadAuthors(ctx, m); err != nil {
-		return m, err
+	if loaded.authors, err = s.loadAuthors(ctx, loaded); err != nil {
+		return loaded, err
 	}
-	m.parties, err = s.loadParties(ctx, m.proc, desk.Case.Number, form)
-	return m, err
+	loaded.parties, err = s.loadParties(ctx, loaded.proc, desk.Case.Number, form)
+	return loaded, err
 }
 
 // loadUnscoped loads a case with its current tasks, whether or not the user sees it. It sets no principal.
@@ -201,12 +201,12 @@ func (s *Service) loadedFromTask(who *access.Principal, t record.Task) Loaded {
 func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
 	number := id[:max(0, strings.LastIndexByte(id, '.'))]
 	for _, read := range []deskReader{s.Reader.CurrentDesk, s.Reader.CaseDesk} {
-		m, err := s.loadForActing(ctx, number, read)
+		loaded, err := s.loadForActing(ctx, number, read)
 		if err != nil && !procedure.IsNotFound(err) {
 			return Loaded{}, record.Task{}, err
 		}
-		if i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {
-			return m, m.Tasks[i], nil
+		if i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == id }); i >= 0 {
+			return loaded, loaded.Tasks[i], nil
 		}
 	}
 	return Loaded{}, record.Task{}, procedure.NoTask()
@@ -216,8 +216,8 @@ func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task,
 // it returns the procedure of kind, or the zero value if kind is unknown or belongs to another district.
 func (s *Service) FindProcedure(ctx context.Context, kind procedure.Kind, caseOrTask string) procedure.Procedure {
 	number, _, _ := strings.Cut(caseOrTask, ".")
-	if m, err := s.loadCurrent(ctx, number); err == nil {
-		return m.proc
+	if loaded, err := s.loadCurrent(ctx, number); err == nil {
+		return loaded.proc
 	}
 	if p, _ := s.Procedure(kind); p.District == "" || p.District == access.From(ctx).District {
 		return p

@@ -14,33 +14,33 @@ import (
 )
 
 // describeMatter returns what a case is about, as its procedure says it. form is without the fields that the session may not read.
-func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMessage) (procedure.Matter, error) {
-	intake := s.Intakes[m.Case.Kind]
-	if m.proc.Definition != "" {
+func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.RawMessage) (procedure.Matter, error) {
+	intake := s.Intakes[loaded.Case.Kind]
+	if loaded.proc.Definition != "" {
 		var err error
-		if intake, err = s.IntakeOf(ctx, m.proc); err != nil {
+		if intake, err = s.IntakeOf(ctx, loaded.proc); err != nil {
 			return procedure.Matter{}, err
 		}
 	}
 	if intake.Matter == nil {
-		return procedure.NewMatter(procedure.MatterFact{Text: m.proc.Summary}), nil
+		return procedure.NewMatter(procedure.MatterFact{Text: loaded.proc.Summary}), nil
 	}
-	source, err := m.proc.ReadMatterSource(form, m.listedUnitName)
+	source, err := loaded.proc.ReadMatterSource(form, loaded.listedUnitName)
 	if err != nil {
-		return procedure.Matter{}, fmt.Errorf("the application of %s: %w", m.Case.Number, err)
+		return procedure.Matter{}, fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
 	}
-	source.Case = m.Case.Number
-	source.Applicant = m.Case.UnitName
-	source.FiledBy = m.Case.Filer()
-	source.Entered = slicex.Map(m.stages, func(stage record.Stage) string { return stage.Stage })
+	source.Case = loaded.Case.Number
+	source.Applicant = loaded.Case.UnitName
+	source.FiledBy = loaded.Case.Filer()
+	source.Entered = slicex.Map(loaded.stages, func(stage record.Stage) string { return stage.Stage })
 	matter, err := intake.Matter(ctx, source)
 	if err != nil {
 		return matter, err
 	}
-	first, err := s.loadAdditions(ctx, m)
-	if loadFacts := s.extension(m.proc).MatterFacts; err == nil && loadFacts != nil {
+	first, err := s.loadAdditions(ctx, loaded)
+	if loadFacts := s.extension(loaded.proc).MatterFacts; err == nil && loadFacts != nil {
 		var own []procedure.MatterFact
-		own, err = loadFacts(ctx, m.Case)
+		own, err = loadFacts(ctx, loaded.Case)
 		first = append(first, own...)
 	}
 	matter.Facts = slices.Insert(matter.Facts, 0, first...)
@@ -49,17 +49,17 @@ func (s *Service) describeMatter(ctx context.Context, m Loaded, form json.RawMes
 }
 
 // unitName returns the name of a unit, in a closed case the one that it had then. An unknown code is returned as it is.
-func (m Loaded) unitName(code string) string {
-	unit := m.who.Units()[code]
-	if m.Case.ClosedAt != nil {
-		return cmp.Or(unit.NameAt(*m.Case.ClosedAt), code)
+func (loaded Loaded) unitName(code string) string {
+	unit := loaded.who.Units()[code]
+	if loaded.Case.ClosedAt != nil {
+		return cmp.Or(unit.NameAt(*loaded.Case.ClosedAt), code)
 	}
 	return cmp.Or(unit.Name, code)
 }
 
 // listedUnitName is unitName with the qualifier of a namesake at the end, where it cannot seem to cover the next names of a list.
-func (m Loaded) listedUnitName(code string) string {
-	name, own := m.unitName(code), m.who.Units()[code].OwnName
+func (loaded Loaded) listedUnitName(code string) string {
+	name, own := loaded.unitName(code), loaded.who.Units()[code].OwnName
 	qualifier, isQualified := strings.CutSuffix(name, own)
 	if own == "" || qualifier == "" || !isQualified {
 		return name

@@ -50,10 +50,10 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 }
 
 // loadMarkedNotices returns the notices of a case, after its extension has marked those that are no longer valid.
-func (s *Service) loadMarkedNotices(ctx context.Context, m Loaded) ([]record.Notice, error) {
-	notices, err := s.Reader.CaseNotices(ctx, m.Case.Number)
-	if mark := s.extension(m.proc).MarkNotices; err == nil && mark != nil && len(notices) > 0 {
-		err = mark(ctx, m.Case, notices)
+func (s *Service) loadMarkedNotices(ctx context.Context, loaded Loaded) ([]record.Notice, error) {
+	notices, err := s.Reader.CaseNotices(ctx, loaded.Case.Number)
+	if mark := s.extension(loaded.proc).MarkNotices; err == nil && mark != nil && len(notices) > 0 {
+		err = mark(ctx, loaded.Case, notices)
 	}
 	return notices, err
 }

@@ -34,33 +34,33 @@ type NoticePreview struct {
 // PreviewNotices renders the notices that the answer in would publish, and stores nothing. It refuses unless the user holds the
 // task. It returns an empty list if the form is not complete enough yet, or if the user is only a helper or an added signer.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
-	m, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
-	if no := m.requireHolder(t); no != nil {
+	if no := loaded.requireHolder(t); no != nil {
 		return nil, no
 	}
-	if m, err = m.withEarlierDay(t, in.Answer, in.Happened); err != nil {
+	if loaded, err = loaded.withEarlierDay(t, in.Answer, in.Happened); err != nil {
 		return nil, err
 	}
 	previews := []NoticePreview{}
-	intake := s.Intakes[m.Case.Kind]
+	intake := s.Intakes[loaded.Case.Kind]
 	if intake.Announce == nil || !isDecidingTask(t) {
 		return previews, nil
 	}
-	form, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && m.takesForm(t) {
-		written, err := m.proc.Write(t.Stage, form, restoreNames(form, sent, m.withheld.Names))
+	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && loaded.takesForm(t) {
+		written, err := loaded.proc.Write(t.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
 		form = written.Form
-		if len(m.proc.Computed) > 0 {
-			corrected, err := s.checkEditedForm(ctx, m, t, sent)
+		if len(loaded.proc.Computed) > 0 {
+			corrected, err := s.checkEditedForm(ctx, loaded, t, sent)
 			if err != nil {
 				return nil, err
 			}
@@ -72,7 +72,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 		}
 	}
-	filed, _, err := intake.File(ctx, form, m.formFiler(t), m.actTime())
+	filed, _, err := intake.File(ctx, form, loaded.formFiler(t), loaded.actTime())
 	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
 	}
@@ -83,22 +83,22 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if on.Calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}
-	if a, err := FindAction(m.withSnapshot().TaskActions(t), procedure.ActAnswer, in.Answer); err == nil {
+	if a, err := FindAction(loaded.withSnapshot().TaskActions(t), procedure.ActAnswer, in.Answer); err == nil {
 		in.Opinion = a.opinionToRecord(in.Opinion)
 	}
-	before, counted, err := s.simulateEvents(ctx, m, t, in)
+	before, counted, err := s.simulateEvents(ctx, loaded, t, in)
 	if err != nil {
 		return nil, err
 	}
 	if counted != nil {
 		on.Counted, on.Tally = *counted, counted.Text()+"。"
 	}
-	running, err := s.Filed(ctx, m.Case.Number)
+	running, err := s.Filed(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
 	on.Figures = running.Figures
-	hung, err := s.Reader.CaseNotices(ctx, m.Case.Number)
+	hung, err := s.Reader.CaseNotices(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -109,19 +109,19 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
-	for _, n := range posted {
-		body := n.Blocks()
-		n.From = on.Now
+	for _, notice := range posted {
+		body := notice.Blocks()
+		notice.From = on.Now
 		if intake.WriteNotice != nil {
-			added, err := intake.WriteNotice(n, form, before)
+			added, err := intake.WriteNotice(notice, form, before)
 			if err != nil {
 				return nil, err
 			}
 			body = blocks.Join(body, added.Body)
 		}
-		shown := s.displayedNotice(m.proc, record.Notice{Case: m.Case.Number, District: m.Case.District, Series: n.Series, No: n.No,
-			Title: cmp.Or(n.Subject, n.Title), Body: body, Signed: n.Signed, From: on.Now}.Masked())
-		p := NoticePreview{Series: shown.Series, No: n.No, Title: shown.Title, Body: shown.Body, Signed: shown.Signed, Day: s.Clock.Today()}
+		shown := s.displayedNotice(loaded.proc, record.Notice{Case: loaded.Case.Number, District: loaded.Case.District, Series: notice.Series, No: notice.No,
+			Title: cmp.Or(notice.Subject, notice.Title), Body: body, Signed: notice.Signed, From: on.Now}.Masked())
+		p := NoticePreview{Series: shown.Series, No: notice.No, Title: shown.Title, Body: shown.Body, Signed: shown.Signed, Day: s.Clock.Today()}
 		filled, err := s.FillNotice(ctx, shown, "")
 		if err != nil {
 			return nil, err
@@ -134,16 +134,16 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 
 // simulateEvents returns a case's events as they would be after the answer in, for a preview of notices. It removes all
 // BallotCounted events and appends one for the extension's latest vote count, which it also returns (nil if there is none).
-func (s *Service) simulateEvents(ctx context.Context, m Loaded, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
-	answered := procedure.NewEvent(procedure.TaskAnswered, m.now, procedure.SystemEngine, "",
-		procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer, Happened: m.happened})
+func (s *Service) simulateEvents(ctx context.Context, loaded Loaded, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
+	answered := procedure.NewEvent(procedure.TaskAnswered, loaded.now, procedure.SystemEngine, "",
+		procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer, Happened: loaded.happened})
 	answered.Note = strings.TrimSpace(in.Opinion)
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
 		return nil, nil, err
 	}
 	isCount := func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }
 	before = append(slices.DeleteFunc(before, isCount), answered)
-	lastCount := s.extension(m.proc).LastCount
+	lastCount := s.extension(loaded.proc).LastCount
 	if lastCount == nil {
 		return before, nil, nil
 	}

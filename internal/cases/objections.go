@@ -61,16 +61,16 @@ func ObjectionPage(p procedure.Procedure, n record.Notice) string {
 	return "/bs?notice=" + n.ID
 }
 
-// TakesObjections reports whether residents can object to notice n today. It is false unless case k is open and follows a definition.
-func (s *Service) TakesObjections(k record.Case, n record.Notice) bool {
-	p, _ := s.Procedure(k.Kind)
-	return ObjectionPage(p, n) != "" && k.State.Open() && n.MayObject(s.Clock.Today())
+// TakesObjections reports whether residents can object to notice n today. It is false unless case c is open and follows a definition.
+func (s *Service) TakesObjections(c record.Case, n record.Notice) bool {
+	p, _ := s.Procedure(c.Kind)
+	return ObjectionPage(p, n) != "" && c.State.Open() && n.MayObject(s.Clock.Today())
 }
 
 // investigationTasks returns the user's open and finished tasks that investigate objections, except those from which the user is recused.
-func (m Loaded) investigationTasks() []record.Task {
-	return slices.DeleteFunc(slices.Clone(m.Tasks), func(t record.Task) bool {
-		return !slices.Contains(m.proc.Investigations, t.Stage) || !m.holdsTask(t) || m.checkTaskRecusal(t) != nil
+func (loaded Loaded) investigationTasks() []record.Task {
+	return slices.DeleteFunc(slices.Clone(loaded.Tasks), func(t record.Task) bool {
+		return !slices.Contains(loaded.proc.Investigations, t.Stage) || !loaded.holdsTask(t) || loaded.checkTaskRecusal(t) != nil
 	})
 }
 
@@ -78,8 +78,8 @@ func (m Loaded) investigationTasks() []record.Task {
 func isDecidingTask(t record.Task) bool { return t.Added == "" && t.Owner == nil }
 
 // replyTask returns the open task in which the user may reply to objections, and whether there is one.
-func (m Loaded) replyTask() (record.Task, bool) {
-	for _, t := range m.investigationTasks() {
+func (loaded Loaded) replyTask() (record.Task, bool) {
+	for _, t := range loaded.investigationTasks() {
 		if t.Unfinished() && isDecidingTask(t) {
 			return t, true
 		}
@@ -89,11 +89,11 @@ func (m Loaded) replyTask() (record.Task, bool) {
 
 // hasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public procedure does not
 // count, because that is done for a resident.
-func (m Loaded) hasOwnInterest() bool {
-	_, filed := m.applicantActor()
-	represents := func(d access.Delegated) bool { return d.From == m.Case.Initiator }
-	filed = filed || m.who.User.ID == m.Case.Initiator || slices.ContainsFunc(m.who.Represents, represents) // in any present post
-	return m.isPartyToCase() || (filed && !m.proc.Public)
+func (loaded Loaded) hasOwnInterest() bool {
+	_, filed := loaded.applicantActor()
+	represents := func(d access.Delegated) bool { return d.From == loaded.Case.Initiator }
+	filed = filed || loaded.who.User.ID == loaded.Case.Initiator || slices.ContainsFunc(loaded.who.Represents, represents) // in any present post
+	return loaded.isPartyToCase() || (filed && !loaded.proc.Public)
 }
 
 // CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get its text
@@ -101,8 +101,8 @@ func (m Loaded) hasOwnInterest() bool {
 // supervisor. Helpers and added signers of an investigation get only the text.
 func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObjections, error) {
 	out := CaseObjections{Items: []CaseObjection{}}
-	m, err := s.loadCurrent(ctx, number)
-	if err != nil || len(m.proc.Investigations) == 0 {
+	loaded, err := s.loadCurrent(ctx, number)
+	if err != nil || len(loaded.proc.Investigations) == 0 {
 		return out, err
 	}
 	notices, err := s.Reader.CaseNotices(ctx, number)
@@ -110,21 +110,21 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 		return out, err
 	}
 	for _, n := range notices {
-		if s.TakesObjections(m.Case, n) && !m.who.ReadsOnly() {
+		if s.TakesObjections(loaded.Case, n) && !loaded.who.ReadsOnly() {
 			out.Notice = n.ID
 		}
 	}
-	_, out.MayReply = m.replyTask()
-	tasks, examines := m.investigationTasks(), m.who.Has(examinerRoles...) && !m.hasOwnInterest()
+	_, out.MayReply = loaded.replyTask()
+	tasks, examines := loaded.investigationTasks(), loaded.who.Has(examinerRoles...) && !loaded.hasOwnInterest()
 	texts := examines || len(tasks) > 0
-	names := examines || (slices.ContainsFunc(tasks, isDecidingTask) && !m.hasOwnInterest())
+	names := examines || (slices.ContainsFunc(tasks, isDecidingTask) && !loaded.hasOwnInterest())
 	all, err := s.Objections(ctx, number)
 	if err != nil {
 		return out, err
 	}
 	for _, o := range all {
 		clerk := o.Raised.Actor
-		by, inPost := m.who.ActorFor(procedure.Holder{Unit: clerk.Unit, Role: clerk.Role, User: clerk.User}, m.Case.Kind)
+		by, inPost := loaded.who.ActorFor(procedure.Holder{Unit: clerk.Unit, Role: clerk.Role, User: clerk.User}, loaded.Case.Kind)
 		entered := inPost && by.For == ""
 		v, err := s.objectionView(ctx, o, texts || entered, names || entered)
 		if err != nil {
@@ -177,32 +177,32 @@ func (s *Service) LoadReplyText(ctx context.Context, o Objection) (string, error
 
 // ObjectionTaker loads a case, and returns it with the user as the clerk who enters a resident's objection. It refuses a read-only post.
 func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Case, procedure.Actor, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return record.Case{}, procedure.Actor{}, err
 	}
-	if m.who.ReadsOnly() {
-		return m.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。")
+	if loaded.who.ReadsOnly() {
+		return loaded.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。")
 	}
-	return m.Case, m.who.Actor(), nil
+	return loaded.Case, loaded.who.Actor(), nil
 }
 
 // ReplyToObjections stores and sends one reply that upholds or dismisses the objections numbered nos. It refuses an empty text,
 // and a user who holds no open task that investigates them.
 func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string) error {
 	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
-		m, err := s.loadForReading(ctx, number)
+		loaded, err := s.loadForReading(ctx, number)
 		if err != nil {
 			return nil, err
 		}
-		t, holds := m.replyTask()
+		t, holds := loaded.replyTask()
 		switch {
 		case !holds:
 			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator", "异议要等公示期满，由正在办理核查的人答复。")
 		case strings.TrimSpace(text) == "":
 			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
 		}
-		c := procedure.Command{Case: number, Action: procedure.ActReply, Task: t.ID, Actor: m.actorForTask(t), Answer: procedure.ObjectionDismissed,
+		c := procedure.Command{Case: number, Action: procedure.ActReply, Task: t.ID, Actor: loaded.actorForTask(t), Answer: procedure.ObjectionDismissed,
 			Objections: slices.Compact(slices.Sorted(slices.Values(nos)))}
 		if upheld {
 			c.Answer = procedure.ObjectionUpheld

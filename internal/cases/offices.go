@@ -11,7 +11,7 @@ import (
 
 // findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that is with the head
 // or his substitute although a member can act. Otherwise it returns nil. A task that was handed on stays where it is.
-func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+func (loaded Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
 	if !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
@@ -26,7 +26,7 @@ func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t
 	if t.Recused != nil {
 		asked = t.Recused.From
 	}
-	stage, _ := m.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(t.Stage)
 	hasBegun := t.State != record.TaskOpen || stage.Amends != nil // the head has added a signer, or has opened the stage himself
 	if hasBegun || !asked.Role.StandsInFor(stage.Seat.Role) {
 		return nil, nil
@@ -40,17 +40,17 @@ func (m Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t
 }
 
 // findStandIns returns, by stage, the head as whom the user may open an amendment that belongs to an empty office.
-func (s *Service) findStandIns(ctx context.Context, m Loaded) (map[string]procedure.Actor, error) {
+func (s *Service) findStandIns(ctx context.Context, loaded Loaded) (map[string]procedure.Actor, error) {
 	standIns := map[string]procedure.Actor{}
-	for _, stage := range m.proc.Amendments() {
+	for _, stage := range loaded.proc.Amendments() {
 		for _, level := range procedure.OwnLevels() {
 			head := procedure.HeadAt(level)
-			seat := stage.DeciderFor(m.amendState.figures, head)
+			seat := stage.DeciderFor(loaded.amendState.figures, head)
 			if !head.StandsInFor(seat.Role) {
 				continue
 			}
-			for _, unit := range m.amendState.decidingUnits(seat) {
-				by, isHead := m.who.ActorFor(procedure.Holder{Unit: unit, Role: head}, m.Case.Kind)
+			for _, unit := range loaded.amendState.decidingUnits(seat) {
+				by, isHead := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: head}, loaded.Case.Kind)
 				if !isHead {
 					continue
 				}

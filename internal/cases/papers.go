@@ -86,10 +86,10 @@ func isAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
 }
 
 // filterEventAttachments removes the attachments that the user may not read from events, in place, and returns the readable ones.
-func (s *Service) filterEventAttachments(ctx context.Context, m Loaded, events []procedure.Event, hidden []string) ([]record.Attachment, error) {
+func (s *Service) filterEventAttachments(ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string) ([]record.Attachment, error) {
 	var ids, withheld []string
 	for _, e := range events {
-		ids, withheld = append(ids, e.Files...), append(withheld, m.withheldEventFiles(e, hidden)...)
+		ids, withheld = append(ids, e.Files...), append(withheld, loaded.withheldEventFiles(e, hidden)...)
 	}
 	files, err := s.loadAttachments(ctx, ids)
 	if err != nil {
@@ -99,7 +99,7 @@ func (s *Service) filterEventAttachments(ctx context.Context, m Loaded, events [
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
 		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool { return len(pickAttachments(files, id)) == 0 })
 	}
-	return files, s.markWrongFiles(ctx, m.Case.Number, files)
+	return files, s.markWrongFiles(ctx, loaded.Case.Number, files)
 }
 
 // pickAttachments returns the files that have the given ids, in the order of ids. It skips unknown ids.

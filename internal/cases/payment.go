@@ -26,47 +26,47 @@ func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedu
 
 // MoneyApprovers returns who has approved the money of a case or, if it has none of its own, of its parent. It checks no scope.
 func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedure.Actor, error) {
-	m, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.loadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	if len(m.proc.TypedMoney()) == 0 && m.Case.Parent != "" {
-		return s.MoneyApprovers(ctx, m.Case.Parent)
+	if len(loaded.proc.TypedMoney()) == 0 && loaded.Case.Parent != "" {
+		return s.MoneyApprovers(ctx, loaded.Case.Parent)
 	}
-	events, err := s.loadMoneyEvents(ctx, m.Case)
-	return money.Read(m.proc, nil, events).Approvers(), err
+	events, err := s.loadMoneyEvents(ctx, loaded.Case)
+	return money.Read(loaded.proc, nil, events).Approvers(), err
 }
 
 // loadPayment returns the payment that payer would record at a stage. form is nil if he enters nothing.
-func (s *Service) loadPayment(ctx context.Context, m Loaded, stage procedure.Stage, payer procedure.Actor, form json.RawMessage) (money.Payment, error) {
-	intake, err := s.IntakeOf(ctx, m.proc)
+func (s *Service) loadPayment(ctx context.Context, loaded Loaded, stage procedure.Stage, payer procedure.Actor, form json.RawMessage) (money.Payment, error) {
+	intake, err := s.IntakeOf(ctx, loaded.proc)
 	if err != nil {
 		return money.Payment{}, err
 	}
-	events, err := s.loadMoneyEvents(ctx, m.Case)
+	events, err := s.loadMoneyEvents(ctx, loaded.Case)
 	if err != nil {
 		return money.Payment{}, err
 	}
-	return money.NewPayment(m.proc, intake, events, stage, payer, form), nil
+	return money.NewPayment(loaded.proc, intake, events, stage, payer, form), nil
 }
 
 // describePayment returns the approvals and the warnings for the task of a paying stage. form is nil until the payer enters something.
-func (s *Service) describePayment(ctx context.Context, m Loaded, name string, form json.RawMessage) (procedure.Findings, error) {
-	stage, _ := m.proc.Stage(name)
-	if !stage.CanPay() || len(m.proc.Amounts)+len(m.proc.Payees) == 0 {
+func (s *Service) describePayment(ctx context.Context, loaded Loaded, name string, form json.RawMessage) (procedure.Findings, error) {
+	stage, _ := loaded.proc.Stage(name)
+	if !stage.CanPay() || len(loaded.proc.Amounts)+len(loaded.proc.Payees) == 0 {
 		return nil, nil
 	}
 	var payer procedure.Actor // nobody, if the user only reads the task
-	for _, t := range m.Tasks {
-		if t.Stage == name && t.Unfinished() && m.holdsTask(t) {
-			payer = m.actorForTask(t)
+	for _, t := range loaded.Tasks {
+		if t.Stage == name && t.Unfinished() && loaded.holdsTask(t) {
+			payer = loaded.actorForTask(t)
 		}
 	}
-	payment, err := s.loadPayment(ctx, m, stage, payer, form)
+	payment, err := s.loadPayment(ctx, loaded, stage, payer, form)
 	if err != nil {
 		return nil, err
 	}
-	if payment.Hidden, err = m.hiddenFields(); err != nil {
+	if payment.Hidden, err = loaded.hiddenFields(); err != nil {
 		return nil, err
 	}
 	found := payment.DescribeApprovals()
@@ -77,8 +77,8 @@ func (s *Service) describePayment(ctx context.Context, m Loaded, name string, fo
 }
 
 // addPaymentDoubts adds to an answer that records a payment the doubts about it, and who is told of them.
-func (s *Service) addPaymentDoubts(ctx context.Context, m Loaded, t record.Task, a *Prepared) error {
-	stage, _ := m.proc.Stage(t.Stage)
+func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	option, _ := stage.Option(a.Command.Answer)
 	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !isDecidingTask(t) {
 		return nil
@@ -87,11 +87,11 @@ func (s *Service) addPaymentDoubts(ctx context.Context, m Loaded, t record.Task,
 	if a.Command.Amended != nil {
 		form = a.Input.fields
 	}
-	payment, err := s.loadPayment(ctx, m, stage, a.Command.Actor, form)
+	payment, err := s.loadPayment(ctx, loaded, stage, a.Command.Actor, form)
 	if err != nil {
 		return err
 	}
-	if payment.Hidden, err = m.proc.Hidden(nil); err != nil { // all who see the case read the stored doubts
+	if payment.Hidden, err = loaded.proc.Hidden(nil); err != nil { // all who see the case read the stored doubts
 		return err
 	}
 	a.Input.warnings = append(a.Input.warnings, payment.Doubts()...)
@@ -100,7 +100,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, m Loaded, t record.Task,
 		return nil
 	}
 	for _, approval := range payment.ApprovalsOfOthers() {
-		coversMoney := len(approval.Amounts) > 0 || len(m.proc.Amounts) == 0
+		coversMoney := len(approval.Amounts) > 0 || len(loaded.proc.Amounts) == 0
 		if coversMoney && approval.Actor.IsStaff() {
 			a.Input.toldOfPayment = record.AppendOnce(a.Input.toldOfPayment, approval.Holder)
 		}
@@ -109,7 +109,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, m Loaded, t record.Task,
 	if len(a.Input.toldOfPayment) > 0 && !skipsTier {
 		return nil
 	}
-	seating := s.newSeating(m, t.Stage, s.People)
+	seating := s.newSeating(loaded, t.Stage, s.People)
 	seating.Recusal = procedure.Recusal{Parties: []procedure.Party{{User: a.Command.Actor.User}}}
 	superior, err := seating.FindSubstitute(ctx, t.Post(), nil)
 	if superior != nil {

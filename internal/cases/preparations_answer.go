@@ -19,11 +19,11 @@ func preparationID(task string) string { return idempotency.SubKey("preparation"
 
 // signerForTask returns a principal with which the user, an assistant (代拟), can check an answer as t's holder would give it.
 // It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and asks no private field.
-func (m Loaded) signerForTask(t record.Task) *access.Principal {
-	if !t.Unfinished() || t.Holder.User != "" || m.holdsTask(t) || m.asksPrivateField(t) {
+func (loaded Loaded) signerForTask(t record.Task) *access.Principal {
+	if !t.Unfinished() || t.Holder.User != "" || loaded.holdsTask(t) || loaded.asksPrivateField(t) {
 		return nil
 	}
-	for _, signer := range m.who.AsSigners() {
+	for _, signer := range loaded.who.AsSigners() {
 		if t.Holder.IsHeldBy(signer.Actor()) {
 			return signer
 		}
@@ -31,12 +31,12 @@ func (m Loaded) signerForTask(t record.Task) *access.Principal {
 	return nil
 }
 
-func (m Loaded) asksPrivateField(t record.Task) bool {
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) asksPrivateField(t record.Task) bool {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	if len(stage.Asks) == 0 {
 		return false
 	}
-	private, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
+	private, _ := loaded.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
@@ -70,11 +70,11 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 // PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the assistant may read, and
 // its actions are the answers of that task.
 func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail, error) {
-	m, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
-	signer := m.signerForTask(t)
+	signer := loaded.signerForTask(t)
 	if signer == nil {
 		return nil, errNotAssistant
 	}
@@ -82,24 +82,24 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err != nil {
 		return nil, err
 	}
-	values, err := s.loadSetValues(ctx, m, t)
+	values, err := s.loadSetValues(ctx, loaded, t)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.addBriefs(ctx, m, d, func(v TaskView) bool { return v.ID == task }); err != nil {
+	if err := s.addBriefs(ctx, loaded, d, func(v TaskView) bool { return v.ID == task }); err != nil {
 		return nil, err
 	}
-	if m, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
+	if loaded, _, err = s.loadTask(access.NewContext(ctx, signer), task); err != nil {
 		return nil, err
 	}
-	if m.branches, err = s.loadBranches(ctx, m); err != nil {
+	if loaded.branches, err = s.loadBranches(ctx, loaded); err != nil {
 		return nil, err
 	}
-	d.Actions = actionViews(slices.DeleteFunc(m.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
+	d.Actions = actionViews(slices.DeleteFunc(loaded.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
 	v.Values = values
-	if m.canFillForm(t) {
-		filled, err := s.completeTaskView(ctx, m, *v)
+	if loaded.canFillForm(t) {
+		filled, err := s.completeTaskView(ctx, loaded, *v)
 		if err != nil {
 			return nil, err
 		}
@@ -117,28 +117,28 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 
 // restoreHiddenFields returns form with the case's stored values in the fields that the user may not read, and those fields' names.
 // If t files a child case, it returns form unchanged and no names.
-func (s *Service) restoreHiddenFields(ctx context.Context, m Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
+func (s *Service) restoreHiddenFields(ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
 	if childPrefill(t) != nil {
 		return form, nil, nil
 	}
-	if hidden, err = m.hiddenFields(); err != nil || len(form) == 0 {
+	if hidden, err = loaded.hiddenFields(); err != nil || len(form) == 0 {
 		return form, hidden, err
 	}
-	current, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err == nil {
-		form, err = copyFields(current, restoreNames(current, form, m.withheld.Names), hidden)
+		form, err = copyFields(current, restoreNames(current, form, loaded.withheld.Names), hidden)
 	}
-	return form, append(hidden, slicex.Map(m.withheld.Names, procedure.RollNames.Path)...), err
+	return form, append(hidden, slicex.Map(loaded.withheld.Names, procedure.RollNames.Path)...), err
 }
 
 // PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the holder to
 // submit. It replaces the task's earlier preparation, but refuses if another assistant's is still waiting.
 func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
-	m, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
-	signer := m.signerForTask(t)
+	signer := loaded.signerForTask(t)
 	switch {
 	case signer == nil:
 		return nil, errNotAssistant
@@ -152,7 +152,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		p.Content.HappenedOn, p.Content.LateReason = b.Happened.Day, b.Happened.Reason
 	}
 	sent := b.Form
-	if b.Form, p.Content.Hidden, err = s.restoreHiddenFields(ctx, m, t, sent); err != nil {
+	if b.Form, p.Content.Hidden, err = s.restoreHiddenFields(ctx, loaded, t, sent); err != nil {
 		return nil, err
 	}
 	if p.Content.Form, err = omitMembers(sent, p.Content.Hidden); err != nil {
@@ -160,7 +160,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	}
 	checked, err := s.PrepareOnTask(access.NewContext(ctx, signer), task, b)
 	if err != nil {
-		return nil, s.maskRefusal(ctx, m, err)
+		return nil, s.maskRefusal(ctx, loaded, err)
 	}
 	p.Content.Target, p.Content.AlsoTo = checked.Command.Target, checked.Command.AlsoTo
 	if !checked.Input.assessed { // those of a correction are the proposer's
@@ -171,7 +171,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		return nil, err
 	}
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
-		if old := all[i]; old.State == record.PreparationWaiting && old.By != m.who.User.ID {
+		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.who.User.ID {
 			return nil, procedure.Conflictf("preparation.taken", "%s已经代拟了这件待办，正等%s签发。", old.ByName, old.Role.Title())
 		}
 		p.Version = all[i].Version
@@ -181,7 +181,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 
 // loadPreparedAnswer returns the answer to t that an assistant prepared and that waits for the user to submit it, or nil. It adds to the
 // prepared form the stored values of the fields that the assistant could not read and the user can.
-func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Task) (*PreparationView, error) {
+func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t record.Task) (*PreparationView, error) {
 	p, err := s.findReadablePreparation(ctx, preparationID(t.ID))
 	if procedure.AsError(err) != nil || (err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "")) {
 		return nil, nil
@@ -194,14 +194,14 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, m Loaded, t record.Tas
 		if err != nil {
 			return nil, err
 		}
-		hidden, err := m.hiddenFields()
+		hidden, err := loaded.hiddenFields()
 		if err != nil {
 			return nil, err
 		}
-		unread := slices.DeleteFunc(slices.Clone(m.proc.Withheld.Names), func(c procedure.RollNames) bool {
+		unread := slices.DeleteFunc(slices.Clone(loaded.proc.Withheld.Names), func(c procedure.RollNames) bool {
 			return !slices.Contains(p.Content.Hidden, c.Path())
 		})
-		if len(m.withheld.Names) == 0 {
+		if len(loaded.withheld.Names) == 0 {
 			p.Content.Form = restoreNames(current, p.Content.Form, unread)
 		}
 		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool { return slices.Contains(hidden, field) })

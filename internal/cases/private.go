@@ -28,27 +28,27 @@ func IsExaminer(ctx context.Context) bool {
 
 // hiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the applicant all
 // entered ones. Others read the private fields of the stages that they hold. A computed field is hidden only once it has a value.
-func (m Loaded) hiddenFields() ([]string, error) {
-	_, applicant := m.applicantActor()
-	applicant = applicant && !m.isPartyToCase()
-	if (applicant && len(m.proc.Computed) == 0) || m.who.Has(examinerRoles...) {
+func (loaded Loaded) hiddenFields() ([]string, error) {
+	_, applicant := loaded.applicantActor()
+	applicant = applicant && !loaded.isPartyToCase()
+	if (applicant && len(loaded.proc.Computed) == 0) || loaded.who.Has(examinerRoles...) {
 		return nil, nil
 	}
 	var stages, entered []string
-	for _, t := range m.Tasks {
-		stage, _ := m.proc.Stage(t.Stage)
+	for _, t := range loaded.Tasks {
+		stage, _ := loaded.proc.Stage(t.Stage)
 		switch {
-		case m.checkTaskRecusal(t) != nil:
-		case m.holdsAssignedPost(t):
+		case loaded.checkTaskRecusal(t) != nil:
+		case loaded.holdsAssignedPost(t):
 			stages = append(stages, t.Stage)
-		case t.Unfinished() && m.holdsTask(t) && m.takesForm(t): // the user was handed a task that asks for these fields
+		case t.Unfinished() && loaded.holdsTask(t) && loaded.takesForm(t): // the user was handed a task that asks for these fields
 			entered = append(entered, stage.Asks...)
 		}
 	}
-	hidden, err := m.proc.Hidden(stages)
+	hidden, err := loaded.proc.Hidden(stages)
 	return slices.DeleteFunc(hidden, func(field string) bool {
-		if slices.Contains(m.proc.Computed, field) && m.proc.Definition == "" {
-			return slices.Contains(m.uncomputed, field)
+		if slices.Contains(loaded.proc.Computed, field) && loaded.proc.Definition == "" {
+			return slices.Contains(loaded.uncomputed, field)
 		}
 		return applicant || slices.Contains(entered, field)
 	}), err
@@ -83,28 +83,28 @@ func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error
 }
 
 // isPartyToCase reports whether the form names the user, or a unit of the user, as a party. It is always false for the case's filer.
-func (m Loaded) isPartyToCase() bool {
-	if len(m.parties) == 0 || m.who.User.ID == m.Case.Initiator {
+func (loaded Loaded) isPartyToCase() bool {
+	if len(loaded.parties) == 0 || loaded.who.User.ID == loaded.Case.Initiator {
 		return false
 	}
-	return procedure.Recusal{Parties: m.parties}.Reason(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts), "") != ""
+	return procedure.Recusal{Parties: loaded.parties}.Reason(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), "") != ""
 }
 
 // holdsAssignedPost reports whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
-func (m Loaded) holdsAssignedPost(t record.Task) bool {
-	stage, known := m.proc.Stage(t.Stage)
+func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
+	stage, known := loaded.proc.Stage(t.Stage)
 	post := t.Post()
 	if post.IsMissing() {
 		post = t.Holder
 	}
-	if post.User != "" && post.Role != "" && m.holdsTask(t) { // transferred from a named holder of a post that the user may hold too
-		if _, successor := m.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: post.Role}, m.Case.Kind); successor {
+	if post.User != "" && post.Role != "" && loaded.holdsTask(t) { // transferred from a named holder of a post that the user may hold too
+		if _, successor := loaded.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: post.Role}, loaded.Case.Kind); successor {
 			post.User = ""
 		}
 	}
-	by, acts := m.who.ActorFor(post, m.Case.Kind)
+	by, acts := loaded.who.ActorFor(post, loaded.Case.Kind)
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
-	named := !known || by.Role == m.seatRole(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
+	named := !known || by.Role == loaded.seatRole(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
 		by.Role == stage.Fallback || post.Role == procedure.PurchaseAgent || stage.Seat.Everyone || stage.Seat.User != "" || stage.Seat.Leader != "" ||
 		stage.Seat.Role.IsOffice() || stage.Seat.OrHead
 	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
@@ -112,16 +112,16 @@ func (m Loaded) holdsAssignedPost(t record.Task) bool {
 
 // privateFieldNotes returns two hints that name the private fields which t's post reads and a recipient of t would not: transferred is
 // for a transfer, and shared for asking a helper or an added signer. A hint is "" if there is no such field.
-func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
-	all, _ := m.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
-	all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(m.uncomputed, field) })
+func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
+	all, _ := loaded.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
+	all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(loaded.uncomputed, field) })
 	if len(all) == 0 {
 		return "", ""
 	}
 	if t.Stage == procedure.ConfirmationStage {
 		return "这次更正改动的保密内容，接手的人也能看到。", "保密栏目的改动不随待办交给对方。"
 	}
-	named, _ := m.proc.Fields()
+	named, _ := loaded.proc.Fields()
 	note := func(except []string) string {
 		var titles []string
 		for _, field := range all {
@@ -134,8 +134,8 @@ func (m Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 		}
 		return "「" + strings.Join(titles, "」「") + "」只有本环节的岗位能看，不随待办交给对方。"
 	}
-	hidden, _ := m.proc.Hidden([]string{t.Stage})
-	stage, _ := m.proc.Stage(t.Stage)
+	hidden, _ := loaded.proc.Hidden([]string{t.Stage})
+	stage, _ := loaded.proc.Stage(t.Stage)
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
 }
 
@@ -155,20 +155,20 @@ func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage,
 }
 
 // filterFiling removes the hidden fields, and the names and attachments that the user may not read from a filing.
-func (s *Service) filterFiling(ctx context.Context, m Loaded, v FilingView, hidden []string) (FilingView, error) {
-	withheld, err := s.withheldFiles(ctx, m, hidden, v.Attachments...)
+func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView, hidden []string) (FilingView, error) {
+	withheld, err := s.withheldFiles(ctx, loaded, hidden, v.Attachments...)
 	if err != nil {
 		return v, err
 	}
 	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
-	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, m.withheld.Names)
-	v.Versions = versionsWithoutNames(v.Versions, m.withheld.Names)
+	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, loaded.withheld.Names)
+	v.Versions = versionsWithoutNames(v.Versions, loaded.withheld.Names)
 	filtered, err := v.withoutFields(hidden)
-	wholly := m.whollyHidden(hidden)
+	wholly := loaded.whollyHidden(hidden)
 	if err != nil || len(wholly) == len(hidden) {
 		return filtered, err
 	}
-	if filtered.Form, err = m.withOwnRows(v.Form, hidden); err != nil {
+	if filtered.Form, err = loaded.withOwnRows(v.Form, hidden); err != nil {
 		return filtered, err
 	}
 	filtered.Schema, err = schemaWithout(v.Schema, wholly)
@@ -222,14 +222,14 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 
 // withheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for one, such as the
 // report on the offers. It also returns those of a withheld opinion.
-func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
-	if m.withholdsFiles(e) {
+func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
+	if loaded.withholdsFiles(e) {
 		return e.Files
 	}
 	var corrected procedure.CorrectedFields
 	isHidden := func(field string) bool { return slices.Contains(hidden, field) }
 	asksForHidden := func(name string) bool {
-		stage, _ := m.proc.Stage(name)
+		stage, _ := loaded.proc.Stage(name)
 		return slices.ContainsFunc(stage.Asks, isHidden)
 	}
 	if e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected {
@@ -247,17 +247,17 @@ func (m Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string 
 }
 
 // withheldFiles returns the result of withheldEventFiles for the events that have any of files.
-func (s *Service) withheldFiles(ctx context.Context, m Loaded, hidden []string, files ...record.Attachment) (ids []string, err error) {
-	if len(hidden) == 0 && len(m.withheld.Opinions) == 0 {
+func (s *Service) withheldFiles(ctx context.Context, loaded Loaded, hidden []string, files ...record.Attachment) (ids []string, err error) {
+	if len(hidden) == 0 && len(loaded.withheld.Opinions) == 0 {
 		return nil, nil
 	}
 	sought := slicex.Map(files, func(a record.Attachment) string { return a.ID })
-	events, err := s.Reader.EventsWithFiles(ctx, m.Case.Number, sought)
-	if err == nil && len(m.withheld.Opinions) > 0 { // who reads an opinion depends on its task, which may be superseded
-		m.Tasks, err = s.addNamedTasks(ctx, m, events)
+	events, err := s.Reader.EventsWithFiles(ctx, loaded.Case.Number, sought)
+	if err == nil && len(loaded.withheld.Opinions) > 0 { // who reads an opinion depends on its task, which may be superseded
+		loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events)
 	}
 	for _, e := range events {
-		ids = append(ids, m.withheldEventFiles(e, hidden)...)
+		ids = append(ids, loaded.withheldEventFiles(e, hidden)...)
 	}
 	return ids, err
 }
@@ -332,10 +332,10 @@ func editMembers(object json.RawMessage, change func(name string, v json.RawMess
 
 // HiddenFields returns a case that the user sees, and the names of the form fields that the user may not read.
 func (s *Service) HiddenFields(ctx context.Context, number string) (record.Case, []string, error) {
-	m, err := s.loadCurrent(ctx, number)
+	loaded, err := s.loadCurrent(ctx, number)
 	if err != nil {
 		return record.Case{}, nil, err
 	}
-	hidden, err := m.hiddenFields()
-	return m.Case, hidden, err
+	hidden, err := loaded.hiddenFields()
+	return loaded.Case, hidden, err
 }

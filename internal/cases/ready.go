@@ -81,26 +81,26 @@ func (s *Service) endTasks(ctx context.Context, number string, ends func(procedu
 
 // endNextTask answers the first ready task that is like none of those tried, and returns it. It returns nil if there is none.
 func (s *Service) endNextTask(ctx context.Context, number string, ends func(procedure.Stage) bool, tried []record.Task) (*record.Task, error) {
-	m, err := s.loadUnscoped(ctx, number)
+	loaded, err := s.loadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	m.who = access.From(ctx)
+	loaded.who = access.From(ctx)
 	// The blockers of other tasks may need a signed-in user.
-	concerned := slicex.Filter(m.Tasks, func(t record.Task) bool {
-		stage, _ := m.proc.Stage(t.Stage)
+	concerned := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
+		stage, _ := loaded.proc.Stage(t.Stage)
 		return ends(stage) || stage.Interrupts
 	})
-	if m.blockers, err = s.loadBlockers(ctx, m.proc, concerned); err != nil {
+	if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, concerned); err != nil {
 		return nil, err
 	}
 	for _, t := range concerned {
-		stage, _ := m.proc.Stage(t.Stage)
+		stage, _ := loaded.proc.Stage(t.Stage)
 		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool { return o.Stage == t.Stage && o.Holder == t.Holder })
 		if !ends(stage) || t.State != record.TaskOpen || !isDecidingTask(t) || wasTried {
 			continue
 		}
-		answer, err := s.prepareReadyAnswer(ctx, m, t)
+		answer, err := s.prepareReadyAnswer(ctx, loaded, t)
 		if err != nil {
 			return nil, err
 		}
@@ -112,22 +112,22 @@ func (s *Service) endNextTask(ctx context.Context, number string, ends func(proc
 }
 
 // prepareReadyAnswer returns the system's answer to a task, or nil if the task needs a person.
-func (s *Service) prepareReadyAnswer(ctx context.Context, m Loaded, t record.Task) (*record.Command, error) {
-	stage, _ := m.proc.Stage(t.Stage)
+func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t record.Task) (*record.Command, error) {
+	stage, _ := loaded.proc.Stage(t.Stage)
 	for _, option := range stage.Options {
-		blocker := m.blockers[t.ID][option.Answer]
+		blocker := loaded.blockers[t.ID][option.Answer]
 		takesForm := stage.EditsForm && !option.Last
 		needsPerson := option.Opinion || blocker.ByHand || (takesForm && stage.EndsOnlyIfPrompted)
 		if blocker.Why != nil || needsPerson {
 			continue
 		}
 		c := &record.Command{Opinion: blocker.Says, Command: procedure.Command{
-			Case: t.Case, Task: t.ID, Action: procedure.ActAnswer, Answer: option.Answer, Actor: procedure.SystemEngine, Head: m.Case.Seq,
+			Case: t.Case, Task: t.ID, Action: procedure.ActAnswer, Answer: option.Answer, Actor: procedure.SystemEngine, Head: loaded.Case.Seq,
 		}}
 		if !takesForm {
 			return c, nil
 		}
-		filled, err := s.checkProposedForm(ctx, m, t)
+		filled, err := s.checkProposedForm(ctx, loaded, t)
 		if err != nil || filled.amended == nil {
 			return nil, err
 		}
@@ -140,8 +140,8 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, m Loaded, t record.Tas
 }
 
 // checkProposedForm fills in the form of a task with the values that its check proposes, and checks the result.
-func (s *Service) checkProposedForm(ctx context.Context, m Loaded, t record.Task) (answerForm, error) {
-	empty, err := s.checkEditedForm(ctx, m, t, json.RawMessage("{}"))
+func (s *Service) checkProposedForm(ctx context.Context, loaded Loaded, t record.Task) (answerForm, error) {
+	empty, err := s.checkEditedForm(ctx, loaded, t, json.RawMessage("{}"))
 	if err != nil || len(empty.check.Proposed) == 0 {
 		return empty, err
 	}
@@ -149,5 +149,5 @@ func (s *Service) checkProposedForm(ctx context.Context, m Loaded, t record.Task
 	if err != nil {
 		return answerForm{}, err
 	}
-	return s.checkEditedForm(ctx, m, t, proposed)
+	return s.checkEditedForm(ctx, loaded, t, proposed)
 }

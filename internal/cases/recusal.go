@@ -51,14 +51,14 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 }
 
 // loadCorrectors returns the correctors of a case, each without the clerical fields, and without the money, for which loadAuthors answers.
-func (s *Service) loadCorrectors(ctx context.Context, m Loaded) ([]procedure.Corrector, error) {
-	if len(m.Case.Correctors) == 0 {
+func (s *Service) loadCorrectors(ctx context.Context, loaded Loaded) ([]procedure.Corrector, error) {
+	if len(loaded.Case.Correctors) == 0 {
 		return nil, nil
 	}
-	intake, err := s.IntakeOf(ctx, m.proc)
-	omitted := slices.Concat(intake.Corrections.Clerical, m.proc.TypedMoney())
+	intake, err := s.IntakeOf(ctx, loaded.proc)
+	omitted := slices.Concat(intake.Corrections.Clerical, loaded.proc.TypedMoney())
 	isOmitted := func(field string) bool { return slices.Contains(omitted, field) }
-	return slicex.Map(m.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
+	return slicex.Map(loaded.Case.Correctors, func(c procedure.Corrector) procedure.Corrector {
 		c.Fields = slices.DeleteFunc(slices.Clone(c.Fields), isOmitted)
 		return c
 	}), err
@@ -66,35 +66,35 @@ func (s *Service) loadCorrectors(ctx context.Context, m Loaded) ([]procedure.Cor
 
 // stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to the case, the users
 // whose amounts, work or corrections it confirms, and those who answered for the community whose election it judges.
-func (m Loaded) stageRecusal(name string) procedure.Recusal {
-	stage, known := m.proc.Stage(name)
+func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
+	stage, known := loaded.proc.Stage(name)
 	if !known {
 		return procedure.Recusal{}
 	}
-	r := procedure.NewRecusal(m.Case.Filer(), m.proc.ExcludesApplicant(stage, m.Case.InitiatorRole), stage.Excludes, m.parties)
-	r.Parties = append(r.Parties, m.authorsAsParties(stage, r.Applicant)...)
+	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole), stage.Excludes, loaded.parties)
+	r.Parties = append(r.Parties, loaded.authorsAsParties(stage, r.Applicant)...)
 	for _, confirmed := range stage.Confirms {
-		r.Parties = append(r.Parties, answerersAsParties(m.lastAnswered(confirmed))...)
+		r.Parties = append(r.Parties, answerersAsParties(loaded.lastAnswered(confirmed))...)
 	}
-	for _, c := range m.correctors {
+	for _, c := range loaded.correctors {
 		isApplicant := r.Applicant != nil && r.Applicant.User == c.User
-		if !isApplicant && m.proc.ExcludesCorrector(stage, c) {
+		if !isApplicant && loaded.proc.ExcludesCorrector(stage, c) {
 			r.Parties = append(r.Parties, procedure.Party{User: c.User, Why: "更正过这一步要审批的内容"})
 		}
 	}
-	if p := m.Case.Correction; p != nil && name == procedure.ConfirmationStage {
+	if p := loaded.Case.Correction; p != nil && name == procedure.ConfirmationStage {
 		r.Parties = append(r.Parties, proposersAsParties(p.By)...)
 	}
 	if slices.Contains(stage.Excludes, procedure.Electing) {
-		r.Parties = append(r.Parties, m.communityAnswerers()...)
+		r.Parties = append(r.Parties, loaded.communityAnswerers()...)
 	}
 	return r
 }
 
 // communityAnswerers returns, as parties, the community's own people who answered a task for it, but not added signers.
 // Even after leaving, they may not judge its election.
-func (m Loaded) communityAnswerers() (parties []procedure.Party) {
-	for _, t := range m.Tasks {
+func (loaded Loaded) communityAnswerers() (parties []procedure.Party) {
+	for _, t := range loaded.Tasks {
 		post := t.Post()
 		if t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
 			parties = append(parties, answerersAsParties(t)...)
@@ -104,9 +104,9 @@ func (m Loaded) communityAnswerers() (parties []procedure.Party) {
 }
 
 // lastAnswered returns the task of a stage that was answered last, not counting added signers, or the zero Task if there is none.
-func (m Loaded) lastAnswered(stage string) record.Task {
+func (loaded Loaded) lastAnswered(stage string) record.Task {
 	var last record.Task
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		if t.Stage == stage && t.State == record.TaskDone && t.Added == "" && t.Seq > last.Seq {
 			last = t
 		}
@@ -147,21 +147,21 @@ func newPerson(user, name string, posts []record.Post) procedure.Person {
 // checkStageRecusal refuses if the user, a person who holds the session's API token, or the user whom by represents is recused
 // from a stage. All their posts count, not only the active one. postUnit is the unit of the post to which the stage is assigned.
 // A token holder counts as the applicant only if that person filed the case or was represented in filing it.
-func (m Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
-	r := m.stageRecusal(stage)
-	s, _ := m.proc.Stage(stage)
-	if why := r.Reason(newPerson(m.who.User.ID, m.who.User.Name, m.who.Posts), postUnit); why != "" {
+func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
+	r := loaded.stageRecusal(stage)
+	s, _ := loaded.proc.Stage(stage)
+	if why := r.Reason(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), postUnit); why != "" {
 		return procedure.MustRecuse("您", why, s.Title)
 	}
-	if m.who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
+	if loaded.who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
 		r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
 	}
-	for _, h := range m.who.TokenHolders {
+	for _, h := range loaded.who.TokenHolders {
 		if why := r.Reason(newPerson(h.User.ID, h.User.Name, h.Posts), postUnit); why != "" {
 			return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
 		}
 	}
-	for _, d := range m.who.Represents {
+	for _, d := range loaded.who.Represents {
 		if why := r.Reason(newPerson(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
 			return procedure.MustRecuse("您代理的"+d.Delegator(), why, s.Title)
 		}
@@ -170,8 +170,8 @@ func (m Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *p
 }
 
 // checkTaskRecusal returns a refusal if the user must be recused from a task.
-func (m Loaded) checkTaskRecusal(t record.Task) *procedure.Error {
-	return m.checkStageRecusal(m.actorForTask(t), t.Stage, assignedPost(m.Tasks, t).Unit)
+func (loaded Loaded) checkTaskRecusal(t record.Task) *procedure.Error {
+	return loaded.checkStageRecusal(loaded.actorForTask(t), t.Stage, assignedPost(loaded.Tasks, t).Unit)
 }
 
 // decidingActions are the actions on a task that decide it, or choose who does.
@@ -180,47 +180,47 @@ var decidingActions = []procedure.Action{procedure.ActAnswer, procedure.ActTrans
 
 // checkServerRules returns why a command on a task is refused by the checks that only the server makes, not the workflow: recusal, and
 // limits on transfers and added signers. It checks only decidingActions.
-func (m Loaded) checkServerRules(c procedure.Command) *procedure.Error {
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
+func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
+	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(decidingActions, c.Action) {
 		return nil
 	}
-	t := m.Tasks[i]
+	t := loaded.Tasks[i]
 	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
 		return procedure.Conflictf("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
 	}
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
-	stage, _ := m.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(t.Stage)
 	if c.Action == procedure.ActAddAfter && (stage.Irrevocable || (stage.Optional && stage.EditsForm)) {
 		return procedure.NoSignerAfter(stage)
 	}
-	return m.checkTaskRecusal(t)
+	return loaded.checkTaskRecusal(t)
 }
 
 // CheckRecusal returns an error if the session must recuse itself from a stage of a case that it sees. It is for routes
 // that do a stage's work outside its task, such as entering count sheets and issuing ballot papers.
 func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error {
-	m, err := s.loadWithoutDeadlines(ctx, number)
+	loaded, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return err
 	}
-	postUnit := m.who.Active.Unit
-	for _, t := range m.Tasks {
+	postUnit := loaded.who.Active.Unit
+	for _, t := range loaded.Tasks {
 		if t.Stage == stage {
-			postUnit = assignedPost(m.Tasks, t).Unit
+			postUnit = assignedPost(loaded.Tasks, t).Unit
 		}
 	}
-	if no := m.checkStageRecusal(m.who.Actor(), stage, postUnit); no != nil {
+	if no := loaded.checkStageRecusal(loaded.who.Actor(), stage, postUnit); no != nil {
 		return no
 	}
 	return nil
 }
 
 // newSeating returns the rules for choosing today's holders of a stage, with its recusals.
-func (s *Service) newSeating(m Loaded, name string, staffing procedure.Staffing) procedure.Seating {
-	stage, _ := m.proc.Stage(name)
-	return procedure.Seating{Staffing: staffing, District: m.Case.District, Initiator: m.Case.Unit, Day: s.Clock.Today(), Recusal: m.stageRecusal(name),
+func (s *Service) newSeating(loaded Loaded, name string, staffing procedure.Staffing) procedure.Seating {
+	stage, _ := loaded.proc.Stage(name)
+	return procedure.Seating{Staffing: staffing, District: loaded.Case.District, Initiator: loaded.Case.Unit, Day: s.Clock.Today(), Recusal: loaded.stageRecusal(name),
 		Sign: stage.Sign, Above: stage.EscalateTo, OtherLeader: stage.OtherLeader}
 }
 
@@ -240,22 +240,22 @@ func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 
 // checkTarget refuses c if its target is recused from t's stage or, for an answer, from a stage that the target would hold. It also
 // refuses a transfer to a holder who has another task of the same co-signing.
-func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
+func (s *Service) checkTarget(ctx context.Context, loaded Loaded, t record.Task, c procedure.Command) error {
 	if c.Target == nil {
 		return nil
 	}
 	if c.Action == procedure.ActTransfer {
-		if err := s.checkCosigner(ctx, m, t, *c.Target); err != nil {
+		if err := s.checkCosigner(ctx, loaded, t, *c.Target); err != nil {
 			return err
 		}
 	}
 	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
-	stages := m.proc.Stages
-	if confirmation, _ := m.proc.Stage(procedure.ConfirmationStage); t.Stage == confirmation.Name {
+	stages := loaded.proc.Stages
+	if confirmation, _ := loaded.proc.Stage(procedure.ConfirmationStage); t.Stage == confirmation.Name {
 		stages = []procedure.Stage{confirmation}
 	}
 	for _, stage := range stages {
-		gets, postUnit := stage.Name == t.Stage, assignedPost(m.Tasks, t).Unit
+		gets, postUnit := stage.Name == t.Stage, assignedPost(loaded.Tasks, t).Unit
 		if c.Action == procedure.ActAnswer {
 			named := (option.To != nil && stage.Seat.Role == option.To.Role) || slices.Contains(option.Then, stage.Name)
 			gets, postUnit = named && stage.Seat.Where == procedure.AtTarget, c.Target.Unit
@@ -263,7 +263,7 @@ func (s *Service) checkTarget(ctx context.Context, m Loaded, t record.Task, c pr
 		if !gets {
 			continue
 		}
-		_, why, err := s.newSeating(m, stage.Name, s.People).Check(ctx, *c.Target, postUnit)
+		_, why, err := s.newSeating(loaded, stage.Name, s.People).Check(ctx, *c.Target, postUnit)
 		if err != nil {
 			return err
 		}
@@ -281,10 +281,10 @@ func (s *Service) CheckSuccessor(ctx context.Context, h HandedTask, to procedure
 	if err != nil {
 		return err
 	}
-	m, err := s.loadFrom(ctx, desk)
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == h.Task })
+	loaded, err := s.loadFrom(ctx, desk)
+	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == h.Task })
 	if err != nil || i < 0 {
 		return err
 	}
-	return s.checkTarget(ctx, m, m.Tasks[i], procedure.Command{Action: procedure.ActTransfer, Target: &to})
+	return s.checkTarget(ctx, loaded, loaded.Tasks[i], procedure.Command{Action: procedure.ActTransfer, Target: &to})
 }

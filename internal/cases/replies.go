@@ -13,20 +13,20 @@ import (
 // maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
 const maxLeads = 20
 
-// Leads returns the lead case to which k is joined (并案), that case's lead, and so on, without tasks that ended before k was joined. It is
-// nil if k ended other than by completion. It checks no permission, so the caller must show nothing about the leads' residents.
-func (s *Service) Leads(ctx context.Context, k record.Case) (leads []record.Desk, err error) {
-	if k.JoinedTo == "" || (!k.State.Open() && k.State != procedure.Completed) {
+// Leads returns the lead case to which c is joined (并案), that case's lead, and so on, without tasks that ended before c was joined. It is
+// nil if c ended other than by completion. It checks no permission, so the caller must show nothing about the leads' residents.
+func (s *Service) Leads(ctx context.Context, c record.Case) (leads []record.Desk, err error) {
+	if c.JoinedTo == "" || (!c.State.Open() && c.State != procedure.Completed) {
 		return nil, nil
 	}
-	since := *k.JoinedAt
-	for k.JoinedTo != "" && len(leads) < maxLeads {
-		desk, err := s.Reader.CaseDesk(ctx, access.Everything, k.JoinedTo)
+	since := *c.JoinedAt
+	for c.JoinedTo != "" && len(leads) < maxLeads {
+		desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.JoinedTo)
 		if err != nil {
 			return nil, err
 		}
 		desk.Tasks = slices.DeleteFunc(slices.Clone(desk.Tasks), func(t record.Task) bool { return !t.Unfinished() && t.ClosedAt.Before(since) })
-		leads, k = append(leads, desk), desk.Case
+		leads, c = append(leads, desk), desk.Case
 	}
 	return leads, nil
 }
@@ -39,10 +39,10 @@ type Reply struct {
 	Text  string    `json:"text"`
 }
 
-// loadReplies returns the answers meant for the resident (答复), oldest first, from m's case and the cases to which it is joined.
-func (s *Service) loadReplies(ctx context.Context, m Loaded) (all []Reply, err error) {
-	leads, err := s.Leads(ctx, m.Case)
-	tasks := slices.Clip(m.Tasks)
+// loadReplies returns the answers meant for the resident (答复), oldest first, from the case and the cases to which it is joined.
+func (s *Service) loadReplies(ctx context.Context, loaded Loaded) (all []Reply, err error) {
+	leads, err := s.Leads(ctx, loaded.Case)
+	tasks := slices.Clip(loaded.Tasks)
 	for _, lead := range leads {
 		tasks = append(tasks, lead.Tasks...)
 	}

@@ -31,27 +31,27 @@ func (s *Service) MarkFiling(ctx context.Context, kind procedure.Kind, form json
 func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput,
 	fields []string,
 ) (*required.FieldMarks, error) {
-	m, t, form, err := s.loadTaskForCheck(ctx, task, form)
+	loaded, t, form, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
 	}
 
-	typed := required.Form{Schema: m.proc.Schema, Values: form, Today: s.Clock.Today()}
+	typed := required.Form{Schema: loaded.proc.Schema, Values: form, Today: s.Clock.Today()}
 	if opens := childPrefill(t); opens != nil {
 		child, _ := s.Procedure(opens.Kind)
 		typed.Schema = child.Schema
 		typed.Check = func(values json.RawMessage) ([]procedure.Finding, error) {
-			_, c, err := s.checkChildForm(access.NewContext(ctx, m.who), t, m.actorForTask(t), values)
+			_, c, err := s.checkChildForm(access.NewContext(ctx, loaded.who), t, loaded.actorForTask(t), values)
 			return c.Findings, err
 		}
 		return typed.Mark(fields)
 	}
 
-	if m, err = m.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
+	if loaded, err = loaded.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
 		return nil, err
 	}
 	typed.Check = func(values json.RawMessage) ([]procedure.Finding, error) {
-		c, err := s.checkEditedForm(ctx, m, t, values)
+		c, err := s.checkEditedForm(ctx, loaded, t, values)
 		return c.check.Findings, err
 	}
 	return typed.Mark(fields)
@@ -60,11 +60,11 @@ func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMe
 // MarkCorrection returns which of some fields a correction may not empty. One that has no value in the request counts as emptied.
 func (s *Service) MarkCorrection(ctx context.Context, number string, in CorrectionRequest, fields []string,
 ) (*required.FieldMarks, error) {
-	m, err := s.loadForReading(ctx, number)
+	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	past, err := s.loadPast(ctx, m)
+	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +77,7 @@ func (s *Service) MarkCorrection(ctx context.Context, number string, in Correcti
 		}
 		return nil, err
 	}
-	return required.Form{Schema: m.proc.Schema, Values: in.Values, Today: s.Clock.Today(), Check: check}.Mark(fields)
+	return required.Form{Schema: loaded.proc.Schema, Values: in.Values, Today: s.Clock.Today(), Check: check}.Mark(fields)
 }
 
 // withNulls returns the values of a correction with null, which clears a field, for each of fields that they lack.

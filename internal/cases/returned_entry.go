@@ -12,13 +12,13 @@ import (
 
 // loadReturnedEntry returns the part of a returned answer that the task t would otherwise ask for again: the fields
 // of a stage that starts empty in each round, and the compulsory files. It returns nil if t follows no return.
-func (s *Service) loadReturnedEntry(ctx context.Context, m Loaded, t record.Task) (*KeptAnswer, error) {
-	returned := m.findReturnedTask(t)
+func (s *Service) loadReturnedEntry(ctx context.Context, loaded Loaded, t record.Task) (*KeptAnswer, error) {
+	returned := loaded.findReturnedTask(t)
 	if returned == nil {
 		return nil, nil
 	}
 
-	form, err := s.loadReturnedFields(ctx, m, t)
+	form, err := s.loadReturnedFields(ctx, loaded, t)
 	if err != nil {
 		return nil, err
 	}
@@ -35,19 +35,19 @@ func (s *Service) loadReturnedEntry(ctx context.Context, m Loaded, t record.Task
 }
 
 // findReturnedTask returns the task whose answer was sent back to be corrected in t, or nil if there is none.
-func (m Loaded) findReturnedTask(t record.Task) *record.Task {
-	cause := m.findAnswerBefore(t)
+func (loaded Loaded) findReturnedTask(t record.Task) *record.Task {
+	cause := loaded.findAnswerBefore(t)
 	if cause == nil {
 		return nil
 	}
 
-	stage, _ := m.proc.Stage(cause.Stage)
+	stage, _ := loaded.proc.Stage(cause.Stage)
 	option, _ := stage.Option(cause.Answer)
 	if !option.Returns && option.Effect != procedure.Back {
 		return nil
 	}
 
-	for _, earlier := range slices.Backward(m.Tasks) {
+	for _, earlier := range slices.Backward(loaded.Tasks) {
 		isSameStep := earlier.Stage == t.Stage && earlier.Set == t.Set && earlier.Holder.Unit == t.Holder.Unit
 		if isSameStep && earlier.Answer != procedure.NoAnswer {
 			return &earlier
@@ -58,25 +58,25 @@ func (m Loaded) findReturnedTask(t record.Task) *record.Task {
 
 // loadReturnedFields returns the fields that the stage of t writes, as far as the user may read them. It returns nil
 // for a stage whose form starts from its former values anyway, as all stages of a definition do.
-func (s *Service) loadReturnedFields(ctx context.Context, m Loaded, t record.Task) (json.RawMessage, error) {
-	stage, _ := m.proc.Stage(t.Stage)
-	if !stage.Anew || m.proc.Definition != "" {
+func (s *Service) loadReturnedFields(ctx context.Context, loaded Loaded, t record.Task) (json.RawMessage, error) {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if !stage.Anew || loaded.proc.Definition != "" {
 		return nil, nil
 	}
 
-	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
 
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
 
 	isReadable := func(field string) bool { return !slices.Contains(hidden, field) }
-	fields := slicex.Filter(m.proc.Writable(t.Stage), isReadable)
-	return copyFields(withoutNames(stored, m.withheld.Names), json.RawMessage("{}"), fields)
+	fields := slicex.Filter(loaded.proc.Writable(t.Stage), isReadable)
+	return copyFields(withoutNames(stored, loaded.withheld.Names), json.RawMessage("{}"), fields)
 }
 
 // loadReturnedFiles returns the files of the answer to the task returned, if that answer needs a file and the user

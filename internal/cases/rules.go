@@ -24,17 +24,17 @@ func (s *Service) WithDistrictRules(ctx context.Context, district string, list .
 	return under, err
 }
 
-// applyPinnedRules returns m with the steps, periods and legal bases that were in force when its case was filed.
-func (s *Service) applyPinnedRules(ctx context.Context, m Loaded) (_ Loaded, err error) {
-	if m.proc.Pack == "" {
-		return m, nil
+// applyPinnedRules returns the case with the steps, periods and legal bases that were in force when its case was filed.
+func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded, err error) {
+	if loaded.proc.Pack == "" {
+		return loaded, nil
 	}
-	m.filed, err = s.pinnedRules.get(m.Case, func() (procedure.Filing, error) { return s.Filed(ctx, m.Case.Number) })
+	loaded.filed, err = s.pinnedRules.get(loaded.Case, func() (procedure.Filing, error) { return s.Filed(ctx, loaded.Case.Number) })
 	if err == nil {
-		m.proc, err = m.proc.ForFiling(m.filed).Under(m.filed)
-		m.Tasks = withGainedAnswers(m.proc, m.Tasks)
+		loaded.proc, err = loaded.proc.ForFiling(loaded.filed).Under(loaded.filed)
+		loaded.Tasks = withGainedAnswers(loaded.proc, loaded.Tasks)
 	}
-	return m, err
+	return loaded, err
 }
 
 // withGainedAnswers returns a copy of tasks in which the unfinished ones also offer the answers that their stage has gained.

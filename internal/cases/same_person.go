@@ -10,20 +10,20 @@ import (
 
 // otherUnitsByTask returns, by task id, the other units for which the person who answered a task has answered in the same segment. Somebody with
 // posts in a street and a community may give both opinions of a consultation, and readers must not take them for two people's.
-func (m Loaded) otherUnitsByTask() map[string][]string {
+func (loaded Loaded) otherUnitsByTask() map[string][]string {
 	type key struct{ user, segment string }
 	keyOf := func(t record.Task) (_ key, answered bool) {
-		stage, _ := m.proc.Stage(t.Stage)
+		stage, _ := loaded.proc.Stage(t.Stage)
 		return key{t.ActorUser, stage.Segment}, t.State == record.TaskDone && t.ActorUser != ""
 	}
 	holders := map[key][]procedure.Holder{}
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		if k, answered := keyOf(t); answered && !slices.Contains(holders[k], t.Holder) {
 			holders[k] = append(holders[k], t.Holder)
 		}
 	}
 	units := map[string][]string{}
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		k, answered := keyOf(t)
 		if !answered {
 			continue

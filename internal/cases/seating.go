@@ -119,20 +119,20 @@ func (s *Service) sendWithInputAsSystem(ctx context.Context, key string, c recor
 
 // seatChanges returns the reseat commands that reconcile a case's tasks with today's posts and parties.
 func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing procedure.Staffing) ([]procedure.Command, error) {
-	m, err := s.loadFrom(ctx, desk)
+	loaded, err := s.loadFrom(ctx, desk)
 	if err != nil {
 		return nil, err
 	}
 	var changes []procedure.Command
 	var substitutes []procedure.Holder
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		var seats []procedure.Assignment
-		seating := s.newSeating(m, t.Stage, staffing)
+		seating := s.newSeating(loaded, t.Stage, staffing)
 		switch {
 		case t.Holder.IsMissing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
-			seats, err = s.planNewAssignments(ctx, m, seating, t)
+			seats, err = s.planNewAssignments(ctx, loaded, seating, t)
 		case t.Unfinished():
-			seats, err = m.planReassignment(ctx, seating, t, substitutes)
+			seats, err = loaded.planReassignment(ctx, seating, t, substitutes)
 		}
 		if err != nil {
 			return nil, err
@@ -143,14 +143,14 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 		if r := seats[0].Recused; r != nil && r.To != nil {
 			substitutes = append(substitutes, *r.To)
 		}
-		changes = append(changes, procedure.Command{Case: t.Case, Task: t.ID, Action: procedure.ActReseat, Actor: procedure.SystemEngine, Seats: seats, Head: m.Case.Seq})
+		changes = append(changes, procedure.Command{Case: t.Case, Task: t.ID, Action: procedure.ActReseat, Actor: procedure.SystemEngine, Seats: seats, Head: loaded.Case.Seq})
 	}
 	return changes, nil
 }
 
 // postsInRound returns the posts that have or had a task in t's round, and whether the round is still open.
-func (m Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool) {
-	for _, o := range m.Tasks {
+func (loaded Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool) {
+	for _, o := range loaded.Tasks {
 		if o.Stage != t.Stage || o.Round != t.Round || o.Lane != t.Lane {
 			continue
 		}
@@ -167,16 +167,16 @@ func (m Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool
 }
 
 // planNewAssignments returns assignments for the holders of t's stage who have no task in its open round; nil unless its seat can grow.
-func (s *Service) planNewAssignments(ctx context.Context, m Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
-	stage, _ := m.proc.Stage(t.Stage)
-	seated, open := m.postsInRound(t)
+func (s *Service) planNewAssignments(ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	seated, open := loaded.postsInRound(t)
 	if !open || !stage.Seat.CanGrow() {
 		return nil, nil
 	}
-	query := procedure.HolderQuery{District: seating.District, InitiatorUnit: m.Case.Unit, Seat: stage.Seat, Day: seating.Day}
+	query := procedure.HolderQuery{District: seating.District, InitiatorUnit: loaded.Case.Unit, Seat: stage.Seat, Day: seating.Day}
 	var err error
 	if stage.Seat.Everyone {
-		if query.Communities, err = s.concernedCommunities(ctx, m); err != nil {
+		if query.Communities, err = s.concernedCommunities(ctx, loaded); err != nil {
 			return nil, err
 		}
 	}
@@ -188,8 +188,8 @@ func (s *Service) planNewAssignments(ctx context.Context, m Loaded, seating proc
 }
 
 // hasOnlyNewHolders reports whether t is a mandatory task that is overdue, and all its holders were appointed after its last day.
-func (m Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
-	if stage, _ := m.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
+func (loaded Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
+	if stage, _ := loaded.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
 		return false, nil
 	}
 	people, err := seating.Staffing.Incumbents(ctx, t.Holder, seating.Day)
@@ -198,12 +198,12 @@ func (m Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating
 
 // postToRestore returns the recused post whose task a substitute holds, if a holder of that post can act again; otherwise nil. A task that
 // the substitute has transferred, or that awaits a signer, stays where it is.
-func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+func (loaded Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
 	if t.Recused == nil || t.State != record.TaskOpen || !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
 	from := t.Recused.From
-	stage, _ := m.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(t.Stage)
 	isOfStage := from.Role == stage.Seat.Role || from.Role.StandsInFor(stage.Seat.Role)
 	if from.User != "" || !isOfStage || from.Role == t.Holder.Role {
 		return nil, nil // the party was a transferee, and the task is with its own post
@@ -217,26 +217,26 @@ func (m Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t 
 
 // planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
 // the substitutes already chosen for other tasks.
-func (m Loaded) planReassignment(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
-	switch to, err := m.findOfficeMove(ctx, seating, t); {
+func (loaded Loaded) planReassignment(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+	switch to, err := loaded.findOfficeMove(ctx, seating, t); {
 	case err != nil:
 		return nil, err
 	case to != nil:
 		return []procedure.Assignment{{Holder: t.Holder, Restored: to}}, nil
 	}
-	switch restored, err := m.postToRestore(ctx, seating, t); {
+	switch restored, err := loaded.postToRestore(ctx, seating, t); {
 	case err != nil:
 		return nil, err
 	case restored != nil:
 		return []procedure.Assignment{{Holder: t.Holder, Restored: restored}}, nil
 	}
-	post := assignedPost(m.Tasks, t)
+	post := assignedPost(loaded.Tasks, t)
 	vacant, why, err := seating.Check(ctx, t.Holder, post.Unit)
 	if err != nil {
 		return nil, err
 	}
 	if why == "" {
-		newcomer, err := m.hasOnlyNewHolders(ctx, seating, t)
+		newcomer, err := loaded.hasOnlyNewHolders(ctx, seating, t)
 		if err != nil || (vacant == t.Unmanned && !t.AllRecused && !newcomer) {
 			return nil, err
 		}
@@ -256,8 +256,8 @@ func (m Loaded) planReassignment(ctx context.Context, seating procedure.Seating,
 		}
 	}
 	if recused.To == nil {
-		seated, _ := m.postsInRound(t)
-		stage, _ := m.proc.Stage(t.Stage)
+		seated, _ := loaded.postsInRound(t)
+		stage, _ := loaded.proc.Stage(t.Stage)
 		post.Role = cmp.Or(post.Role, stage.Seat.Role) // a person whom an answer has named has no role
 		if recused.To, err = seating.FindSubstitute(ctx, post, append(seated, taken...)); err != nil {
 			return nil, err

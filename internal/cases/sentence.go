@@ -13,24 +13,24 @@ import (
 )
 
 // describeCase returns the status sentence of a case's page: who or what the case waits for, or how it ended.
-func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wait) (procedure.Sentence, error) {
+func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []record.Wait) (procedure.Sentence, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return procedure.Sentence{}, err
 	}
 	now := s.Clock.Now()
-	sit := procedure.Situation{Now: now, State: m.Case.State, Ending: m.proc.Ending(m.Case.State), Result: m.Case.NotedResult(),
-		Closed: m.Case.ClosedAt, Suspended: m.Case.Suspended, AtOnce: m.proc.AtOnce, Reason: m.findRefusalReason()}
-	for _, t := range m.Tasks {
-		if !t.Unfinished() || t.Optional || t.IsSpare(m.Tasks) || m.waitsForCorrection(t) {
+	sit := procedure.Situation{Now: now, State: loaded.Case.State, Ending: loaded.proc.Ending(loaded.Case.State), Result: loaded.Case.NotedResult(),
+		Closed: loaded.Case.ClosedAt, Suspended: loaded.Case.Suspended, AtOnce: loaded.proc.AtOnce, Reason: loaded.findRefusalReason()}
+	for _, t := range loaded.Tasks {
+		if !t.Unfinished() || t.Optional || t.IsSpare(loaded.Tasks) || loaded.waitsForCorrection(t) {
 			continue
 		}
 		p := s.pendingTask(t, cal)
-		p.Post = m.distinguishingPost(t.Holder)
+		p.Post = loaded.distinguishingPost(t.Holder)
 		if t.Recused != nil && t.Added == "" && t.Recused.From.Role != t.Holder.Role { // the stage's words may name the recused post
 			p.Does = "代为办理「" + t.Title + "」"
 		}
-		p.Pause = s.taskPause(t, m.deadlines, cal)
+		p.Pause = s.taskPause(t, loaded.deadlines, cal)
 		if p.Disabled, err = s.hasOnlyDisabledHolders(ctx, t); err != nil {
 			return procedure.Sentence{}, err
 		}
@@ -42,25 +42,25 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 		sit.Open = append(sit.Open, p)
 	}
 	slices.SortStableFunc(sit.Open, compareByDue)
-	if i := slices.IndexFunc(m.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
-		sit.Pause = pauseOf(m.deadlines[i], now, cal)
+	if i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
+		sit.Pause = pauseOf(loaded.deadlines[i], now, cal)
 		if sit.Pause.Who == "" && len(sit.Open) > 0 {
 			sit.Pause.Who = sit.Open[0].Holder.Title()
 		}
 	}
 	for _, w := range waits {
 		if w.Closed == nil {
-			w = withAwaitedParty(m.proc, w)
-			_, begins := m.proc.Beginnings[w.What]
+			w = withAwaitedParty(loaded.proc, w)
+			_, begins := loaded.proc.Beginnings[w.What]
 			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
 				Begins: begins})
 		}
 	}
 	if len(sit.Open) == 0 && sit.Suspended == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
-		return s.describeAwaitedChild(ctx, m, sit.Say())
+		return s.describeAwaitedChild(ctx, loaded, sit.Say())
 	}
-	if len(sit.Open) == 0 && sit.Suspended == nil && sit.Pause == nil && m.Case.State.Open() {
-		if said, named := describePlannedStart(m.proc, waits, now); named {
+	if len(sit.Open) == 0 && sit.Suspended == nil && sit.Pause == nil && loaded.Case.State.Open() {
+		if said, named := describePlannedStart(loaded.proc, waits, now); named {
 			return said, nil
 		}
 	}
@@ -68,9 +68,9 @@ func (s *Service) describeCase(ctx context.Context, m Loaded, waits []record.Wai
 }
 
 // waitsForCorrection reports whether t cannot be answered until the pending correction is confirmed or dropped.
-func (m Loaded) waitsForCorrection(t record.Task) bool {
-	pending := m.Case.Correction
-	stage, _ := m.proc.Stage(t.Stage)
+func (loaded Loaded) waitsForCorrection(t record.Task) bool {
+	pending := loaded.Case.Correction
+	stage, _ := loaded.proc.Stage(t.Stage)
 	return pending.IsHolding(stage) || pending.HasAnswerTo(t.ID)
 }
 
@@ -97,15 +97,15 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 }
 
 // findRefusalReason returns the opinion of the answer that has refused or rejected the case, or "" if no answer has. A long one is cut short.
-func (m Loaded) findRefusalReason() string {
+func (loaded Loaded) findRefusalReason() string {
 	const longest = 200
-	if m.Case.State != procedure.Refused && m.Case.State != procedure.Rejected {
+	if loaded.Case.State != procedure.Refused && loaded.Case.State != procedure.Rejected {
 		return ""
 	}
 	var last record.Task
-	for _, t := range m.Tasks {
-		stage, _ := m.proc.Stage(t.Stage)
-		settlesDebt := m.proc.Bears != nil && stage.Binding // work that was done early is paid after the refusal
+	for _, t := range loaded.Tasks {
+		stage, _ := loaded.proc.Stage(t.Stage)
+		settlesDebt := loaded.proc.Bears != nil && stage.Binding // work that was done early is paid after the refusal
 		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) || settlesDebt {
 			continue
 		}
@@ -126,10 +126,10 @@ func (m Loaded) findRefusalReason() string {
 
 // distinguishingPost returns the title of a holder's post if another post of the same unit has filed the case or had a task in it.
 // Otherwise the name of the unit is enough, and it returns "". An office is always named.
-func (m Loaded) distinguishingPost(h procedure.Holder) string {
+func (loaded Loaded) distinguishingPost(h procedure.Holder) string {
 	isColleague := func(unit string, role procedure.Role) bool { return unit == h.Unit && role != "" && role != h.Role }
-	shared := isColleague(m.Case.Unit, m.Case.InitiatorRole) ||
-		slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return isColleague(t.Holder.Unit, t.Holder.Role) })
+	shared := isColleague(loaded.Case.Unit, loaded.Case.InitiatorRole) ||
+		slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return isColleague(t.Holder.Unit, t.Holder.Role) })
 	if (!shared && !h.Role.IsOffice()) || h.User != "" || h.Role == "" {
 		return ""
 	}
@@ -142,8 +142,8 @@ func isOpenWaitForChild(w record.Wait) bool {
 
 // describeAwaitedChild returns the sentence of a case that waits for its children: who is awaited in the child that is due first. It
 // returns own if the session sees no open child.
-func (s *Service) describeAwaitedChild(ctx context.Context, m Loaded, own procedure.Sentence) (procedure.Sentence, error) {
-	family, err := s.Reader.Family(ctx, m.who.Scope, m.Case.Number)
+func (s *Service) describeAwaitedChild(ctx context.Context, loaded Loaded, own procedure.Sentence) (procedure.Sentence, error) {
+	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return own, err
 	}

@@ -42,29 +42,29 @@ func (s *Service) loadStandard(ctx context.Context, c record.Case, version int) 
 }
 
 // findIntakeAt returns the intake that reads the form of a stage. It has the figures of a due standard if they decide how the case goes on.
-func (s *Service) findIntakeAt(ctx context.Context, m Loaded, stage string) (procedure.Intake, error) {
-	standard, err := s.findDueStandard(ctx, m.Case)
+func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string) (procedure.Intake, error) {
+	standard, err := s.findDueStandard(ctx, loaded.Case)
 	if err != nil {
 		return procedure.Intake{}, err
 	}
 	if standard != nil && standard.IsComputedAt(stage) {
 		return standard.Rebased().Intake(s.FormReads), nil
 	}
-	return s.IntakeOf(ctx, m.proc)
+	return s.IntakeOf(ctx, loaded.proc)
 }
 
 // checkDueStandard refuses an answer that turns a case down on a standard which has been replaced.
-func (s *Service) checkDueStandard(ctx context.Context, m Loaded, t record.Task, c procedure.Command) error {
+func (s *Service) checkDueStandard(ctx context.Context, loaded Loaded, t record.Task, c procedure.Command) error {
 	if c.Action != procedure.ActAnswer || !isDecidingTask(t) {
 		return nil
 	}
-	standard, err := s.findDueStandard(ctx, m.Case)
+	standard, err := s.findDueStandard(ctx, loaded.Case)
 	if standard == nil {
 		return err
 	}
-	form, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return err
 	}
-	return standard.CheckRefusal(ctx, s.FormReads, form, m.formFiler(t), m.actTime(), c.Answer)
+	return standard.CheckRefusal(ctx, s.FormReads, form, loaded.formFiler(t), loaded.actTime(), c.Answer)
 }

@@ -10,22 +10,22 @@ import (
 // A supplier's inquiry or challenge is a case of the buyer. The purchase has more readers, who must not learn who is interested in it.
 
 // hidesSupplier reports whether an event of the case names a supplier whom the session may not know.
-func (m Loaded) hidesSupplier(e procedure.Event) bool {
-	return openedBySupplier(e) && !m.mayKnowSuppliers()
+func (loaded Loaded) hidesSupplier(e procedure.Event) bool {
+	return openedBySupplier(e) && !loaded.mayKnowSuppliers()
 }
 
 // mayKnowSuppliers reports whether the user is an auditor or supervisor, or works in the unit that filed the purchase.
-func (m Loaded) mayKnowSuppliers() bool {
-	return m.who.Has(examinerRoles...) || m.who.Tenure().WorksIn(m.Case.Unit)
+func (loaded Loaded) mayKnowSuppliers() bool {
+	return loaded.who.Has(examinerRoles...) || loaded.who.Tenure().WorksIn(loaded.Case.Unit)
 }
 
 // hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of all
 // later events cover that name.
-func (s *Service) hasHiddenSupplier(ctx context.Context, m Loaded) (bool, error) {
-	if m.mayKnowSuppliers() {
+func (s *Service) hasHiddenSupplier(ctx context.Context, loaded Loaded) (bool, error) {
+	if loaded.mayKnowSuppliers() {
 		return false, nil
 	}
-	events, err := s.Reader.RareEvents(ctx, m.Case.Number)
+	events, err := s.Reader.RareEvents(ctx, loaded.Case.Number)
 	return slices.ContainsFunc(events, openedBySupplier), err
 }
 

@@ -51,8 +51,8 @@ var starterActions = []procedure.Action{procedure.ActWithdraw, procedure.ActUrge
 
 // currentHolder returns who gets what a service account adds to its case: the holder of the oldest open task of a person or, if the
 // case waits for something else, of the latest one. It returns nil if no person has had a task.
-func (m Loaded) currentHolder() (latest *procedure.Holder) {
-	for _, t := range m.Tasks {
+func (loaded Loaded) currentHolder() (latest *procedure.Holder) {
+	for _, t := range loaded.Tasks {
 		if t.Holder.Role == procedure.Service {
 			continue
 		}
@@ -65,26 +65,26 @@ func (m Loaded) currentHolder() (latest *procedure.Holder) {
 }
 
 // addRemarkAction returns the copy (抄送) as a service account sends it: with a text, and to whoever handles the case.
-func (m Loaded) addRemarkAction() Action {
-	o := m.caseAction(procedure.ActCopy, Needs{Opinion: true}, "下一步：正在办理的人收到提醒，补充的内容记入经过。")
+func (loaded Loaded) addRemarkAction() Action {
+	o := loaded.caseAction(procedure.ActCopy, Needs{Opinion: true}, "下一步：正在办理的人收到提醒，补充的内容记入经过。")
 	o.Label = "补充"
-	if m.currentHolder() == nil {
+	if loaded.currentHolder() == nil {
 		return o.withRefusal(procedure.Conflictf("copy.nobody", "还没有人办理这件事，请稍后再补充。"))
 	}
 	return o
 }
 
 // loadAdditions returns, as one fact, what the service account that filed a case has added to it since, or nothing.
-func (s *Service) loadAdditions(ctx context.Context, m Loaded) ([]procedure.MatterFact, error) {
+func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure.MatterFact, error) {
 	const longest = 300
-	if m.Case.InitiatorRole != procedure.Service {
+	if loaded.Case.InitiatorRole != procedure.Service {
 		return nil, nil
 	}
-	hidden, err := m.hiddenFields()
+	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
 	}
-	events, err := s.Reader.ServiceCopies(ctx, m.Case.Number)
+	events, err := s.Reader.ServiceCopies(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -107,13 +107,13 @@ func (s *Service) loadAdditions(ctx context.Context, m Loaded) ([]procedure.Matt
 
 // checkSystemAction lets a service account only answer its own tasks, and withdraw, urge and add to its own cases, within its scopes.
 // People always pass.
-func (m Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
-	a := m.who.Service
+func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
+	a := loaded.who.Service
 	if a == nil {
 		return nil
 	}
-	asked := slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task && t.Holder.User == a.User() })
-	started := m.Case.Initiator == a.User() && a.Has(record.ScopeStart)
+	asked := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task && t.Holder.User == a.User() })
+	started := loaded.Case.Initiator == a.User() && a.Has(record.ScopeStart)
 	switch {
 	case c.Action == procedure.ActAnswer && asked && !a.Has(record.ScopeAnswer):
 		return access.MissingScope(*a, record.ScopeAnswer)

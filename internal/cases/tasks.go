@@ -54,20 +54,20 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			}
 		}
 		// A row has the answers only. The other actions need the whole case and are on its page.
-		m := s.loadedFromTask(who, t)
+		loaded := s.loadedFromTask(who, t)
 		by := filers[t.Case]
-		if t.Unfinished() && m.holdsTask(t) {
-			m.Case.Initiator = by.User
-			m.Case.Unit = by.Unit
-			m.Case.InitiatorRole = by.Role
-			m.Case.Responsible, m.Case.Issuer = by.Responsible, by.Issuer
-			if m, err = s.applyPinnedRules(ctx, m); err != nil {
+		if t.Unfinished() && loaded.holdsTask(t) {
+			loaded.Case.Initiator = by.User
+			loaded.Case.Unit = by.Unit
+			loaded.Case.InitiatorRole = by.Role
+			loaded.Case.Responsible, loaded.Case.Issuer = by.Responsible, by.Issuer
+			if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
 				return nil, err
 			}
-			if m.parties, err = s.loadParties(ctx, m.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
+			if loaded.parties, err = s.loadParties(ctx, loaded.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 				return nil, err
 			}
-			if m.blockers, err = s.loadBlockers(ctx, m.proc, m.Tasks); err != nil {
+			if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks); err != nil {
 				return nil, err
 			}
 		}
@@ -76,12 +76,12 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			return nil, err
 		}
 		row := TaskRow{Sentence: s.describeTask(t, disabled, clocks, cal)}
-		if row.Task, err = s.withSubject(ctx, s.taskView(m, t, cal)); err != nil {
+		if row.Task, err = s.withSubject(ctx, s.taskView(loaded, t, cal)); err != nil {
 			return nil, err
 		}
 		if t.Unfinished() {
 			row.Halted = slices.Contains(stuck[t.Case], record.FocusFault)
-			for i, o := range m.answerActions(t) {
+			for i, o := range loaded.answerActions(t) {
 				if t.Answers()[i].Effect != procedure.Back {
 					row.Actions = append(row.Actions, o.ActionView)
 				}
@@ -91,7 +91,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			row.PayBy = &PaymentDay{Day: owed.Day, Left: FormatTimeLeft(s.TaskLeft(owed, cal), t.Card)}
 		}
 		if t.Unfinished() && row.Task.My {
-			if row.Payment, err = s.findTaskPayment(ctx, m.proc, t); err != nil {
+			if row.Payment, err = s.findTaskPayment(ctx, loaded.proc, t); err != nil {
 				return nil, err
 			}
 		}
@@ -101,11 +101,11 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 }
 
 // taskView returns t for display: whether the user holds it and for whom, the time left, and the request that came with it.
-func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) TaskView {
+func (s *Service) taskView(loaded Loaded, t record.Task, cal *calendar.Calendar) TaskView {
 	t = clearProvisional(cal, t)
 	v := TaskView{Task: t}
 	v.Does = t.Asks()
-	by, holds := m.who.ActorFor(t.Holder, m.Case.Kind)
+	by, holds := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
 	v.My = holds
 	if by.For != "" {
 		if v.For = by.ForName; !strings.HasSuffix(v.For, "）") { // a namesake is qualified already
@@ -113,18 +113,18 @@ func (s *Service) taskView(m Loaded, t record.Task, cal *calendar.Calendar) Task
 		}
 	}
 	if t.Unfinished() {
-		v.Left, v.Asked = FormatTimeLeft(s.TaskLeft(t, cal), t.Card), m.requestToHolder(t)
+		v.Left, v.Asked = FormatTimeLeft(s.TaskLeft(t, cal), t.Card), loaded.requestToHolder(t)
 	}
 	return v
 }
 
 // requestToHolder returns the message that came with a task: the request of the user who passed it on, or the opinion of the answer that
 // sent the case here. It returns nil if there is none.
-func (m Loaded) requestToHolder(t record.Task) *Asked {
+func (loaded Loaded) requestToHolder(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
 	}
-	last := m.findAnswerBefore(t)
+	last := loaded.findAnswerBefore(t)
 	if last == nil || last.Opinion == "" || (last.Sign != procedure.Single && last.Sign != procedure.Any) { // of several who answered together none speaks for all
 		return nil
 	}
@@ -133,7 +133,7 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 		return nil
 	}
 	// An answer of a definition does not name a stage that has a condition.
-	leads := slices.Contains(o.Then, t.Stage) || (m.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
+	leads := slices.Contains(o.Then, t.Stage) || (loaded.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
 	if o.Effect != procedure.Back && !(o.Opinion && leads) {
 		return nil
 	}
@@ -141,11 +141,11 @@ func (m Loaded) requestToHolder(t record.Task) *Asked {
 }
 
 // findAnswerBefore returns the task whose answer has led to t: the last that was answered before t opened, or nil.
-func (m Loaded) findAnswerBefore(t record.Task) (last *record.Task) {
-	for i, o := range m.Tasks {
+func (loaded Loaded) findAnswerBefore(t record.Task) (last *record.Task) {
+	for i, o := range loaded.Tasks {
 		isEarlier := o.State == record.TaskDone && o.ClosedAt != nil && !o.ClosedAt.After(t.OpenedAt)
 		if isEarlier && (last == nil || !o.ClosedAt.Before(*last.ClosedAt)) {
-			last = &m.Tasks[i]
+			last = &loaded.Tasks[i]
 		}
 	}
 	return last
@@ -153,21 +153,21 @@ func (m Loaded) findAnswerBefore(t record.Task) (last *record.Task) {
 
 // Task returns a task with the actions that the session has on it.
 func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
-	m, t, err := s.loadTask(ctx, id)
+	loaded, t, err := s.loadTask(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	if m.deadlines, err = s.loadTaskDeadlines(ctx, t); err != nil {
+	if loaded.deadlines, err = s.loadTaskDeadlines(ctx, t); err != nil {
 		return nil, err
 	}
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	if m.branches, err = s.loadBranches(ctx, m); err != nil {
+	if loaded.branches, err = s.loadBranches(ctx, loaded); err != nil {
 		return nil, err
 	}
-	if m.superiors, err = s.loadSuperiors(ctx, m); err != nil {
+	if loaded.superiors, err = s.loadSuperiors(ctx, loaded); err != nil {
 		return nil, err
 	}
 	one := []record.Task{t}
@@ -175,12 +175,12 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	t = one[0]
-	v, err := s.completeTaskView(ctx, m, s.taskView(m, t, cal))
+	v, err := s.completeTaskView(ctx, loaded, s.taskView(loaded, t, cal))
 	if err != nil {
 		return nil, err
 	}
 	disabled, err := s.hasOnlyDisabledHolders(ctx, t)
-	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, m.deadlines, cal), Actions: actionViews(removeOperatorActions(m.TaskActions(t), m.who))}, err
+	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, loaded.deadlines, cal), Actions: actionViews(removeOperatorActions(loaded.TaskActions(t), loaded.who))}, err
 }
 
 // describeTask returns the status sentence of a task. disabled means that all accounts of its holder are disabled.

@@ -19,29 +19,29 @@ var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, 
 
 // requirePost refuses c if the user no longer holds the post that it needs: the filer's to withdraw, the purchase agent's to amend,
 // or the holder's to act on a task. Residents, and operators who transfer a task, are exempt.
-func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
+func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActWithdraw {
-		if _, filer := m.applicantActor(); !filer {
-			return procedure.NotInitiator(m.Case.UnitName, m.Case.IsPersonal())
+		if _, filer := loaded.applicantActor(); !filer {
+			return procedure.NotInitiator(loaded.Case.UnitName, loaded.Case.IsPersonal())
 		}
 		return nil
 	}
 	if c.Action == procedure.ActAmend && c.Actor.Role == procedure.PurchaseAgent {
-		if !slices.ContainsFunc(m.Tasks, func(t record.Task) bool { return t.Unfinished() && m.holdsTask(t) }) {
-			return procedure.Errorf(procedure.Forbidden, "amend.not_decider", "您已不在%s的原岗位，不能再代理这件采购。", m.Case.UnitName)
+		if !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return t.Unfinished() && loaded.holdsTask(t) }) {
+			return procedure.Errorf(procedure.Forbidden, "amend.not_decider", "您已不在%s的原岗位，不能再代理这件采购。", loaded.Case.UnitName)
 		}
 		return nil
 	}
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == c.Task })
+	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(holderActions, c.Action) || c.Actor.Role == procedure.Resident {
 		return nil
 	}
-	t := m.Tasks[i]
-	if m.holdsTask(t) || (c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator) {
+	t := loaded.Tasks[i]
+	if loaded.holdsTask(t) || (c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator) {
 		return nil
 	}
 	if c.Action == procedure.ActRead && t.Owner != nil {
-		if _, lent := m.who.ActorFor(*t.Owner, m.Case.Kind); lent {
+		if _, lent := loaded.who.ActorFor(*t.Owner, loaded.Case.Kind); lent {
 			return nil
 		}
 	}
@@ -51,12 +51,12 @@ func (m Loaded) requirePost(c procedure.Command) *procedure.Error {
 }
 
 // requireHolder returns why the session may not work on a task, or nil.
-func (m Loaded) requireHolder(t record.Task) *procedure.Error {
-	by := m.actorForTask(t)
-	if no := m.withSnapshot().snapshot.CheckHolder(t.ID, by); no != nil {
+func (loaded Loaded) requireHolder(t record.Task) *procedure.Error {
+	by := loaded.actorForTask(t)
+	if no := loaded.withSnapshot().snapshot.CheckHolder(t.ID, by); no != nil {
 		return no
 	}
-	return m.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
+	return loaded.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
 }
 
 // withPastStaff returns parties, plus the users who have worked in a party's unit since the case was filed (only those of the
@@ -104,9 +104,9 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 		p, _ := s.Procedure(d.Kind)
 		return tenure.Holds(d.Unit, func(r procedure.Role) bool { return p.CanBeStartedBy(r) || r == procedure.Assistant }), nil
 	}
-	m, t, err := s.loadTask(ctx, task)
+	loaded, t, err := s.loadTask(ctx, task)
 	if procedure.AsError(err) != nil {
 		return false, nil
 	}
-	return err == nil && m.holdsTask(t), err
+	return err == nil && loaded.holdsTask(t), err
 }

@@ -25,24 +25,24 @@ type twoPersonStep struct {
 
 // twoPersonStepOf returns the two-person check for command c on t: its strictness, and the earlier acts that another person must have done.
 // These are the answers that t confirms or co-signs, or else the filing. There are no acts unless c is an answer that decides t.
-func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
-	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: m.Case.Unit}}
+func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
+	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: loaded.Case.Unit}}
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
 		return p
 	}
-	if t.Stage == procedure.ConfirmationStage && m.Case.Correction != nil {
-		return m.proposalAsAct(t)
+	if t.Stage == procedure.ConfirmationStage && loaded.Case.Correction != nil {
+		return loaded.proposalAsAct(t)
 	}
 	add := func(o record.Task) {
 		if o.ActorUser != "" && o.ClosedAt != nil {
 			p.earlier = append(p.earlier, record.Act{User: o.ActorUser, At: *o.ClosedAt})
 		}
 	}
-	stage, _ := m.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(t.Stage)
 	for _, confirmed := range stage.Confirms {
-		add(m.lastAnswered(confirmed))
+		add(loaded.lastAnswered(confirmed))
 	}
-	for _, author := range m.recusedAuthors(stage) {
+	for _, author := range loaded.recusedAuthors(stage) {
 		if stage.Approves && author.Stage != "" {
 			p.earlier = append(p.earlier, record.Act{User: author.By.User, At: author.At})
 		}
@@ -51,25 +51,25 @@ func (m Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonSte
 	if len(p.earlier) == 0 || stage.Approves || isCallBack {
 		p.step.Strictness = access.RefuseResets
 	}
-	for _, o := range m.Tasks {
+	for _, o := range loaded.Tasks {
 		if t.Sign.IsCosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
 			add(o)
 		}
 	}
-	if applicant := m.stageRecusal(t.Stage).Applicant; applicant != nil && applicant.User != "" && len(p.earlier) == 0 {
-		p.earlier = []record.Act{{User: applicant.User, At: m.Case.StartedAt}}
-		p.step.Strictness = m.strictnessTowardsApplicant(t, stage)
+	if applicant := loaded.stageRecusal(t.Stage).Applicant; applicant != nil && applicant.User != "" && len(p.earlier) == 0 {
+		p.earlier = []record.Act{{User: applicant.User, At: loaded.Case.StartedAt}}
+		p.step.Strictness = loaded.strictnessTowardsApplicant(t, stage)
 	}
 	return p
 }
 
 // strictnessTowardsApplicant returns when to refuse an answer to t from an account that the applicant may control. Only a witness
 // of a vote is ever refused. At other stages recusal guards against conflicts of interest, and the case only gets a warning.
-func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
+func (loaded Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
 	switch {
 	case stage.Seat.Role != procedure.Witness:
 		return access.RefuseNever
-	case t.Sign.IsCosigned(), m.proc.Definition != "" && !stage.EditsForm: // the witness signs, and enters no count
+	case t.Sign.IsCosigned(), loaded.proc.Definition != "" && !stage.EditsForm: // the witness signs, and enters no count
 		return access.RefuseResets
 	}
 	return access.RefuseAlways
@@ -77,18 +77,18 @@ func (m Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage)
 
 // accountNotes returns warnings that one person may control two accounts in a case. They concern the accounts that will enter its ballots,
 // and the accounts that took part in a two-person step and whose owners have not been verified (核实本人) since.
-func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
-	notes, err := s.ballotEntryNotes(ctx, m)
+func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNote, error) {
+	notes, err := s.ballotEntryNotes(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
-	marks, err := s.Access.Reader.ControlMarks(ctx, m.Case.Number)
+	marks, err := s.Access.Reader.ControlMarks(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
 	var steps, controls []string
 	for _, mark := range marks {
-		if c := mark.Control; c.Cleared.IsZero() && (!c.Initial || !m.admitsNewAccounts(mark.Step)) {
+		if c := mark.Control; c.Cleared.IsZero() && (!c.Initial || !loaded.admitsNewAccounts(mark.Step)) {
 			steps, controls = append(steps, mark.Step), append(controls, c.Sentence())
 		}
 	}
@@ -102,24 +102,24 @@ func (s *Service) accountNotes(ctx context.Context, m Loaded) ([]AccountNote, er
 
 // admitsNewAccounts reports whether a task with the given title may be answered from a newly created account that another
 // participant may control, as in a co-signing or an approval. accountNotes then hides the stored marks about such accounts.
-func (m Loaded) admitsNewAccounts(title string) bool {
-	return slices.ContainsFunc(m.Tasks, func(t record.Task) bool {
-		return t.Title == title && m.twoPersonStepOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
+func (loaded Loaded) admitsNewAccounts(title string) bool {
+	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+		return t.Title == title && loaded.twoPersonStepOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
 	})
 }
 
 // ballotEntryNotes returns a warning if one person may control two of the accounts that will enter a running poll's or election's ballots.
 // It returns nil where separation of duties is not enforced.
-func (s *Service) ballotEntryNotes(ctx context.Context, m Loaded) ([]AccountNote, error) {
-	if len(m.proc.Witnesses) == 0 || !m.Case.State.Open() {
+func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]AccountNote, error) {
+	if len(loaded.proc.Witnesses) == 0 || !loaded.Case.State.Open() {
 		return nil, nil
 	}
-	area, err := s.Access.AreaOfUnit(ctx, m.Case.Unit)
+	area, err := s.Access.AreaOfUnit(ctx, loaded.Case.Unit)
 	if err != nil {
 		return nil, err
 	}
-	enterers, units := access.Enterers(m.proc), []string{m.Case.Unit}
-	for _, t := range m.Tasks {
+	enterers, units := access.Enterers(loaded.proc), []string{loaded.Case.Unit}
+	for _, t := range loaded.Tasks {
 		if slices.Contains(enterers, t.Holder.Role) && !slices.Contains(units, t.Holder.Unit) {
 			units = append(units, t.Holder.Unit)
 		}

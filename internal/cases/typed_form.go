@@ -19,26 +19,26 @@ type TypedForm struct {
 // TypedForm returns the case's form with the user's unsent input applied, without validating or storing it. It refuses unless the
 // user holds the stage's first open task and that task takes a form.
 func (s *Service) TypedForm(ctx context.Context, number, stage string, typed json.RawMessage) (TypedForm, error) {
-	m, err := s.loadWithoutDeadlines(ctx, number)
+	loaded, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return TypedForm{}, err
 	}
-	at := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() && t.Added == "" })
+	at := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() && t.Added == "" })
 	if at < 0 {
-		named, _ := m.proc.Stage(stage)
+		named, _ := loaded.proc.Stage(stage)
 		return TypedForm{}, procedure.Conflictf("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。", named.Title)
 	}
-	t := m.Tasks[at]
-	if no := m.requireHolder(t); no != nil {
+	t := loaded.Tasks[at]
+	if no := loaded.requireHolder(t); no != nil {
 		return TypedForm{}, no
 	}
-	if !m.takesForm(t) {
+	if !loaded.takesForm(t) {
 		return TypedForm{}, errUnexpectedForm
 	}
 	stored, err := s.Reader.CaseForm(ctx, number)
 	if err != nil {
 		return TypedForm{}, err
 	}
-	w, err := m.applyAnswerForm(t, stored, typed)
-	return TypedForm{Task: t, Form: w.Form, By: m.actorForTask(t)}, err
+	w, err := loaded.applyAnswerForm(t, stored, typed)
+	return TypedForm{Task: t, Form: w.Form, By: loaded.actorForTask(t)}, err
 }

@@ -44,16 +44,16 @@ func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bo
 // specifyUnmannedCause returns text, the sentence of event e. For a TaskUnmanned event it replaces "vacant or disabled" by the cause that
 // applied on e's day. It leaves text unchanged if a holder of that day can act now, and in a closed case, because later merges and
 // appointments go on changing the posts of past days.
-func (s *Service) specifyUnmannedCause(ctx context.Context, m Loaded, e procedure.Event, text string) (string, error) {
+func (s *Service) specifyUnmannedCause(ctx context.Context, loaded Loaded, e procedure.Event, text string) (string, error) {
 	var p procedure.Tasked
-	if e.Type != procedure.TaskUnmanned || !m.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {
+	if e.Type != procedure.TaskUnmanned || !loaded.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {
 		return text, nil
 	}
-	i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == p.Task })
+	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == p.Task })
 	if i < 0 {
 		return text, nil
 	}
-	for _, h := range []procedure.Holder{m.Tasks[i].Holder, m.Tasks[i].Post()} { // it may have moved since
+	for _, h := range []procedure.Holder{loaded.Tasks[i].Holder, loaded.Tasks[i].Post()} { // it may have moved since
 		who := h.UnitName + "的" + h.RoleName
 		either := "岗位空缺或账号停用"
 		vacant := "岗位空缺"

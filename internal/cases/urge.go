@@ -10,27 +10,27 @@ import (
 
 // urgeCase urges (催办) the first task of a case that can be urged, with the others of its stage. So a caller need not know the tasks.
 func (s *Service) urgeCase(ctx context.Context, call idempotency.Call, number string, b CaseAction) (*ActionResult, error) {
-	m, err := s.Load(ctx, number)
+	loaded, err := s.Load(ctx, number)
 	if err != nil {
 		return nil, err
 	}
-	task, no := m.withSnapshot().findTaskToUrge()
+	task, no := loaded.withSnapshot().findTaskToUrge()
 	if no != nil {
-		return s.refuseOrReplay(ctx, call, Prepared{Case: m.Case}, no)
+		return s.refuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}
 	return s.ActOnTask(ctx, call, task, TaskAction{Action: procedure.ActUrge, All: true, Opinion: b.Opinion, Files: b.Files, Target: b.Target})
 }
 
 // findTaskToUrge returns the id of the first open task that the user may urge now, or why there is none.
-func (m Loaded) findTaskToUrge() (id string, refusal *procedure.Error) {
-	if !m.Case.State.Open() {
+func (loaded Loaded) findTaskToUrge() (id string, refusal *procedure.Error) {
+	if !loaded.Case.State.Open() {
 		return "", procedure.CaseOver()
 	}
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		if !t.Unfinished() {
 			continue
 		}
-		o := m.urgeAction(t)
+		o := loaded.urgeAction(t)
 		if o.Allowed {
 			return t.ID, nil
 		}

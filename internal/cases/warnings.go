@@ -36,13 +36,13 @@ func rewritesApplication(stage procedure.Stage) bool {
 }
 
 // loadWarnings returns the warnings of the applicant's last version of the form, and the findings of a recheck of the open tasks.
-func (s *Service) loadWarnings(ctx context.Context, m Loaded, filing record.Filing) ([]procedure.Finding, error) {
-	command, err := s.Reader.Command(ctx, m.lastApplicationCommand(filing))
+func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record.Filing) ([]procedure.Finding, error) {
+	command, err := s.Reader.Command(ctx, loaded.lastApplicationCommand(filing))
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
 		return nil, err
 	}
 	warnings := command.Warnings
-	for _, t := range m.Tasks {
+	for _, t := range loaded.Tasks {
 		found, err := s.recheck(ctx, t)
 		if err != nil {
 			return nil, err
@@ -78,9 +78,9 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 }
 
 // lastApplicationCommand returns the id of the command that last wrote the whole application: a supplement, or else the filing.
-func (m Loaded) lastApplicationCommand(filing record.Filing) string {
+func (loaded Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
-		stage, _ := m.proc.Stage(v.Stage)
+		stage, _ := loaded.proc.Stage(v.Stage)
 		if i > 0 && rewritesApplication(stage) {
 			return v.Command
 		}

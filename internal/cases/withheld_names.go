@@ -139,9 +139,9 @@ func findStoredRow(stored, sent []tableRow, i int, c procedure.RollNames) tableR
 }
 
 // maskNames returns found without the messages that quote a name which is withheld from the user in the form stored.
-func (m Loaded) maskNames(found []procedure.Finding, stored json.RawMessage) []procedure.Finding {
+func (loaded Loaded) maskNames(found []procedure.Finding, stored json.RawMessage) []procedure.Finding {
 	found = slices.Clone(found)
-	for _, c := range m.withheld.Names {
+	for _, c := range loaded.withheld.Names {
 		names := listNames(stored, []procedure.RollNames{c})
 		for i, f := range found {
 			quotes := func(numbered string) bool {
@@ -157,17 +157,17 @@ func (m Loaded) maskNames(found []procedure.Finding, stored json.RawMessage) []p
 }
 
 // maskRefusal is maskNames for the refusal of a form that was checked with another person's rights.
-func (s *Service) maskRefusal(ctx context.Context, m Loaded, refusal error) error {
+func (s *Service) maskRefusal(ctx context.Context, loaded Loaded, refusal error) error {
 	no := procedure.AsError(refusal)
-	if no == nil || len(m.withheld.Names) == 0 {
+	if no == nil || len(loaded.withheld.Names) == 0 {
 		return refusal
 	}
-	stored, err := s.Reader.CaseForm(ctx, m.Case.Number)
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return err
 	}
 	found := refusalAsFindings(no)
-	masked := m.maskNames(found, stored)
+	masked := loaded.maskNames(found, stored)
 	if slices.EqualFunc(found, masked, func(a, b procedure.Finding) bool { return a.Message == b.Message }) {
 		return refusal
 	}

@@ -44,9 +44,9 @@ var openCaseQueries = []string{
 
 // Problems returns the cases whose workflow task fails. Temporal marks them itself, and clears the mark after the
 // next successful task.
-func (m *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
+func (insp *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 	var all []record.Problem
-	err := m.eachWorkflow(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) {
+	err := insp.eachWorkflow(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) {
 		if number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:"); ok {
 			all = append(all, record.Problem{Case: number, Cause: problemCause(w.GetSearchAttributes())})
 		}
@@ -66,10 +66,10 @@ func problemCause(attributes *commonpb.SearchAttributes) string {
 }
 
 // Open counts the cases with an open workflow.
-func (m *Inspector) Open(ctx context.Context) (int64, error) {
+func (insp *Inspector) Open(ctx context.Context) (int64, error) {
 	all := int64(0)
 	for _, query := range openCaseQueries {
-		r, err := m.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Namespace: m.namespace, Query: query})
+		r, err := insp.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Namespace: insp.namespace, Query: query})
 		if err != nil {
 			return 0, fmt.Errorf("count the cases of the engine: %w", err)
 		}
@@ -79,10 +79,10 @@ func (m *Inspector) Open(ctx context.Context) (int64, error) {
 }
 
 // EachOpen calls f for each case with an open workflow.
-func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
+func (insp *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
 	var token []byte
 	for {
-		page, next, err := m.OpenPage(ctx, token)
+		page, next, err := insp.OpenPage(ctx, token)
 		if err != nil {
 			return err
 		}
@@ -98,14 +98,14 @@ func (m *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) error {
 
 // OpenPage returns a page of the cases with an open workflow. The token of the first page is empty, and so is next after the last one.
 // Any other token is one byte with an index into openCaseQueries, followed by the engine's own token.
-func (m *Inspector) OpenPage(ctx context.Context, token []byte) (page []record.Opened, next []byte, _ error) {
+func (insp *Inspector) OpenPage(ctx context.Context, token []byte) (page []record.Opened, next []byte, _ error) {
 	var query byte
 	if len(token) > 0 {
 		query = token[0]
 		token = token[1:]
 	}
-	r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
-		Namespace: m.namespace, Query: openCaseQueries[query], PageSize: pageSize, NextPageToken: token})
+	r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
+		Namespace: insp.namespace, Query: openCaseQueries[query], PageSize: pageSize, NextPageToken: token})
 	if err != nil {
 		return nil, nil, fmt.Errorf("list the cases of the engine: %w", err)
 	}
@@ -121,11 +121,11 @@ func (m *Inspector) OpenPage(ctx context.Context, token []byte) (page []record.O
 	return page, append([]byte{query}, r.GetNextPageToken()...), nil
 }
 
-func (m *Inspector) eachWorkflow(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo)) error {
+func (insp *Inspector) eachWorkflow(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo)) error {
 	var token []byte
 	for {
-		r, err := m.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
-			Namespace: m.namespace, Query: query, PageSize: pageSize, NextPageToken: token})
+		r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
+			Namespace: insp.namespace, Query: query, PageSize: pageSize, NextPageToken: token})
 		if err != nil {
 			return fmt.Errorf("list the cases of the engine: %w", err)
 		}
@@ -139,9 +139,9 @@ func (m *Inspector) eachWorkflow(ctx context.Context, query string, f func(*work
 }
 
 // Inside returns the status, history size, failing task and pending activities of a case's workflow. ok is false without a workflow.
-func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
+func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
-	r, err := m.client.DescribeWorkflowExecution(ctx, id, "")
+	r, err := insp.client.DescribeWorkflowExecution(ctx, id, "")
 	if isNotFound(err) {
 		return in, false, nil
 	}
@@ -153,13 +153,13 @@ func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside
 		Bytes: w.GetHistorySizeBytes(), Pending: []record.Unfinished{}}
 	if task := r.GetPendingWorkflowTask(); task.GetAttempt() > 1 {
 		in.Attempt = task.GetAttempt()
-		if in.Failing, err = m.lastFailure(ctx, id, in.Run); err != nil {
+		if in.Failing, err = insp.lastFailure(ctx, id, in.Run); err != nil {
 			return in, true, err
 		}
 	}
 	for _, a := range r.GetPendingActivities() {
 		u := record.Unfinished{ID: a.GetActivityId(), Type: a.GetActivityType().GetName(), Attempt: a.GetAttempt(),
-			State: strings.ToLower(a.GetState().String()), Error: m.messageOf(a.GetLastFailure()), Since: a.GetScheduledTime().AsTime()}
+			State: strings.ToLower(a.GetState().String()), Error: insp.messageOf(a.GetLastFailure()), Since: a.GetScheduledTime().AsTime()}
 		if next := a.GetNextAttemptScheduleTime(); next != nil {
 			u.Next = new(next.AsTime())
 		}
@@ -169,28 +169,28 @@ func (m *Inspector) Inside(ctx context.Context, number string) (in record.Inside
 }
 
 // lastFailure returns the message of a run's latest failed workflow task, or "".
-func (m *Inspector) lastFailure(ctx context.Context, id, run string) (string, error) {
-	e, err := m.lastEvent(ctx, id, run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED)
+func (insp *Inspector) lastFailure(ctx context.Context, id, run string) (string, error) {
+	e, err := insp.lastEvent(ctx, id, run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED)
 	if err != nil || e == nil {
 		return "", err
 	}
-	return m.messageOf(e.GetWorkflowTaskFailedEventAttributes().GetFailure()), nil
+	return insp.messageOf(e.GetWorkflowTaskFailedEventAttributes().GetFailure()), nil
 }
 
 // messageOf returns the message of a failure, decrypting it if necessary.
-func (m *Inspector) messageOf(f *failurepb.Failure) string {
+func (insp *Inspector) messageOf(f *failurepb.Failure) string {
 	if f.GetEncodedAttributes() != nil {
-		converter.DecodeCommonFailureAttributes(m.data, f)
+		converter.DecodeCommonFailureAttributes(insp.data, f)
 	}
 	return f.GetMessage()
 }
 
 // lastEvent returns the latest history event of one of the kinds, or nil if the last ten pages have none.
-func (m *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enumspb.EventType) (*historypb.HistoryEvent, error) {
+func (insp *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enumspb.EventType) (*historypb.HistoryEvent, error) {
 	var token []byte
 	for range 10 { // it lies near the end, or what is asked for is not there
-		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
-			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: id, RunId: run}, NextPageToken: token})
+		r, err := insp.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
+			Namespace: insp.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: id, RunId: run}, NextPageToken: token})
 		if err != nil {
 			return nil, fmt.Errorf("read the history of %s: %w", id, err)
 		}
@@ -207,32 +207,32 @@ func (m *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enum
 }
 
 // Retry retries or resumes every pending activity of a case now, and resets its attempt count. It refuses a case that has none.
-func (m *Inspector) Retry(ctx context.Context, number string, by record.RepairRequest) error {
-	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
-		service := m.client.WorkflowService()
+func (insp *Inspector) Retry(ctx context.Context, number string, by record.RepairRequest) error {
+	return insp.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
+		service := insp.client.WorkflowService()
 		if a.State == "paused" {
-			_, err := service.UnpauseActivity(ctx, &workflowservice.UnpauseActivityRequest{Namespace: m.namespace, Execution: at, Identity: operatorIdentity(by),
+			_, err := service.UnpauseActivity(ctx, &workflowservice.UnpauseActivityRequest{Namespace: insp.namespace, Execution: at, Identity: operatorIdentity(by),
 				Activity: &workflowservice.UnpauseActivityRequest_Id{Id: a.ID}, ResetAttempts: true})
 			return err
 		}
-		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{Namespace: m.namespace, Execution: at, Identity: operatorIdentity(by),
+		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{Namespace: insp.namespace, Execution: at, Identity: operatorIdentity(by),
 			Activity: &workflowservice.ResetActivityRequest_Id{Id: a.ID}, ResetHeartbeat: true})
 		return err
 	})
 }
 
 // Hold pauses the pending activities of a case until Retry is called. It refuses a case that has none.
-func (m *Inspector) Hold(ctx context.Context, number string, by record.RepairRequest) error {
-	return m.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
-		_, err := m.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: m.namespace, Execution: at,
+func (insp *Inspector) Hold(ctx context.Context, number string, by record.RepairRequest) error {
+	return insp.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
+		_, err := insp.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: insp.namespace, Execution: at,
 			Identity: operatorIdentity(by), Activity: &workflowservice.PauseActivityRequest_Id{Id: a.ID}, Reason: by.Reason})
 		return err
 	})
 }
 
 // eachPending calls f for each pending activity of a case. It refuses a case that has none.
-func (m *Inspector) eachPending(ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error) error {
-	in, ok, err := m.Inside(ctx, number)
+func (insp *Inspector) eachPending(ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error) error {
+	in, ok, err := insp.Inside(ctx, number)
 	if err != nil {
 		return err
 	}
@@ -250,22 +250,22 @@ func (m *Inspector) eachPending(ctx context.Context, number string, f func(*comm
 
 // Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's long backoff.
 // It refuses a workflow that is not failing. Earlier history is kept, because completed steps are on record with their times.
-func (m *Inspector) Rewind(ctx context.Context, number string, by record.RepairRequest) error {
-	in, ok, err := m.Inside(ctx, number)
+func (insp *Inspector) Rewind(ctx context.Context, number string, by record.RepairRequest) error {
+	in, ok, err := insp.Inside(ctx, number)
 	if err != nil {
 		return err
 	}
 	if !ok || in.Attempt == 0 {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的程序现在没有出错，不用重试")
 	}
-	failed, err := m.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED, enumspb.EVENT_TYPE_WORKFLOW_TASK_TIMED_OUT)
+	failed, err := insp.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED, enumspb.EVENT_TYPE_WORKFLOW_TASK_TIMED_OUT)
 	if err != nil {
 		return err
 	}
 	if failed == nil {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "引擎没有记下出错的一步，请稍后再试")
 	}
-	_, err = m.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{Namespace: m.namespace, Identity: operatorIdentity(by),
+	_, err = insp.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{Namespace: insp.namespace, Identity: operatorIdentity(by),
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Reason: by.Reason,
 		WorkflowTaskFinishEventId: failed.GetEventId(), RequestId: by.ID})
 	if err != nil {

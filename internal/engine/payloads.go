@@ -16,9 +16,9 @@ import (
 )
 
 // Unfinished returns the ids of the namespace's workflows that are not over, cases and others.
-func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
+func (insp *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 	for _, status := range []string{"Running", "Paused"} {
-		err := m.eachWorkflow(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) {
+		err := insp.eachWorkflow(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) {
 			ids = append(ids, w.GetExecution().GetWorkflowId())
 		})
 		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) { // the first worker creates the housekeeping namespace
@@ -30,8 +30,8 @@ func (m *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 
 // EachPayload calls f with each stored (still encrypted) payload in the history of a workflow's latest run, except search attributes.
 // These are all the payloads that a replay reads. known is false if there is no such workflow.
-func (m *Inspector) EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error) {
-	for history := m.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); history.HasNext(); {
+func (insp *Inspector) EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error) {
+	for history := insp.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); history.HasNext(); {
 		event, err := history.Next()
 		if isNotFound(err) {
 			return false, nil

@@ -20,8 +20,8 @@ import (
 )
 
 // WithConverter returns an Inspector that decodes payloads with the converter of the program's client.
-func (m *Inspector) WithConverter(data converter.DataConverter) *Inspector {
-	return &Inspector{client: m.client, namespace: m.namespace, data: data}
+func (insp *Inspector) WithConverter(data converter.DataConverter) *Inspector {
+	return &Inspector{client: insp.client, namespace: insp.namespace, data: data}
 }
 
 // How many events of a history are read at a time. What is looked for is nearly always among the last few.
@@ -33,7 +33,7 @@ const (
 // Progress reports whether the history of run in.Run has reached the case event numbered seq, and whether that history is damaged. It
 // reads backwards to that event, or to the start if whole is set. A gap, an unreadable page or an undecodable payload is damage (a program
 // starts only with all keys in use). It needs no worker: events leave a workflow only in update replies and as input of Record.
-func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
+func (insp *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
 	var next int64              // the id that the next event of the history must have
 	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
 	size := int32(progressPage)
@@ -41,7 +41,7 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 		size = wholePage
 	}
 	for token, more := []byte(nil), true; more; more = len(token) > 0 {
-		r, err := m.readPageBackward(ctx, in, size, token)
+		r, err := insp.readPageBackward(ctx, in, size, token)
 		if r == nil {
 			return record.Progress{Damaged: err == nil}, err
 		}
@@ -50,13 +50,13 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 				return record.Progress{Damaged: true}, nil
 			}
 			next = e.GetEventId() - 1
-			if ok, err := areAllPayloadsReadable(ctx, m.data, e); err != nil || !ok {
+			if ok, err := areAllPayloadsReadable(ctx, insp.data, e); err != nil || !ok {
 				return record.Progress{Damaged: err == nil}, err
 			}
 			if p.Reached {
 				continue
 			}
-			events, recorded, err := decodeCaseEvents(m.data, e, written)
+			events, recorded, err := decodeCaseEvents(insp.data, e, written)
 			if err != nil { // a payload is not what its place requires
 				return record.Progress{Damaged: true}, nil
 			}
@@ -88,17 +88,17 @@ func (m *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, w
 const pageLimit = 5 * time.Second
 
 // readPageBackward reads a page of a history from its end. It returns nil, nil if the engine is up but cannot read the page.
-func (m *Inspector) readPageBackward(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
+func (insp *Inspector) readPageBackward(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
 	for range 2 { // an engine that has just come back is not taken for damaged
 		limited, cancel := context.WithTimeout(ctx, pageLimit)
-		r, err := m.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
-			Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: size, NextPageToken: token})
+		r, err := insp.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
+			Namespace: insp.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: size, NextPageToken: token})
 		cancel()
 		if err == nil {
 			return r, nil
 		}
 		limited, cancel = context.WithTimeout(ctx, pageLimit/5)
-		_, failure := m.client.DescribeWorkflowExecution(limited, in.Workflow, in.Run)
+		_, failure := insp.client.DescribeWorkflowExecution(limited, in.Workflow, in.Run)
 		cancel()
 		if failure != nil || errors.As(err, new(*serviceerror.PermissionDenied)) || errors.As(err, new(*serviceerror.ResourceExhausted)) {
 			return nil, fmt.Errorf("read the history of %s: %w", in.Workflow, err)
@@ -151,9 +151,9 @@ func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, w
 
 // FiledBy reads from a case's workflow input the id of the command that filed it. It returns "" if the engine has no such
 // workflow, or if the input is encrypted with another installation's key.
-func (m *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
-	r, err := m.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
-		Namespace: m.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})
+func (insp *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
+	r, err := insp.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
+		Namespace: insp.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})
 	if isNotFound(err) {
 		return "", nil
 	}
@@ -162,16 +162,16 @@ func (m *Inspector) FiledBy(ctx context.Context, number string) (string, error) 
 	}
 	var filing procedure.Filing
 	if events := r.GetHistory().GetEvents(); len(events) > 0 {
-		_ = m.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing) // another installation's key
+		_ = insp.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing) // another installation's key
 	}
 	return filing.Command, nil
 }
 
 // Identity returns the id that the engine gave the namespace. It survives a backup and its restore, and no other namespace has it.
-func (m *Inspector) Identity(ctx context.Context) (string, error) {
-	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})
+func (insp *Inspector) Identity(ctx context.Context) (string, error) {
+	r, err := insp.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: insp.namespace})
 	if err != nil {
-		return "", fmt.Errorf("describe the namespace %s: %w", m.namespace, err)
+		return "", fmt.Errorf("describe the namespace %s: %w", insp.namespace, err)
 	}
 	return r.GetNamespaceInfo().GetId(), nil
 }

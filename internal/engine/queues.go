@@ -41,13 +41,13 @@ var laneKinds = []struct {
 }{{"workflow", enumspb.TASK_QUEUE_TYPE_WORKFLOW}, {"activity", enumspb.TASK_QUEUE_TYPE_ACTIVITY}}
 
 // QueueStats returns the backlog, rates and pollers of a task queue: first for its workflow tasks, then for its activity tasks.
-func (m *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, error) {
+func (insp *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, error) {
 	lanes := make([]Lane, len(laneKinds))
 	for i, k := range laneKinds {
-		r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
-			Namespace: m.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: k.kind, ReportStats: true})
+		r, err := insp.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
+			Namespace: insp.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: k.kind, ReportStats: true})
 		if err != nil {
-			return nil, fmt.Errorf("describe the queue %s: %w", queue, m.explainMissingNamespace(err))
+			return nil, fmt.Errorf("describe the queue %s: %w", queue, insp.explainMissingNamespace(err))
 		}
 		stats := r.GetStats()
 		lanes[i] = Lane{Kind: k.name, Backlog: stats.GetApproximateBacklogCount(), Oldest: stats.GetApproximateBacklogAge().AsDuration(),
@@ -78,11 +78,11 @@ func routingVersion(p *taskqueuepb.PollerInfo) string {
 }
 
 // Serves returns an error unless the engine routes the queue's workflow tasks to the workers whose build id is version.
-func (m *Inspector) Serves(ctx context.Context, queue, version string) error {
-	r, err := m.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
-		Namespace: m.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW})
+func (insp *Inspector) Serves(ctx context.Context, queue, version string) error {
+	r, err := insp.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
+		Namespace: insp.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW})
 	if err != nil {
-		return fmt.Errorf("describe the queue %s: %w", queue, m.explainMissingNamespace(err))
+		return fmt.Errorf("describe the queue %s: %w", queue, insp.explainMissingNamespace(err))
 	}
 	if current := r.GetVersioningInfo().GetCurrentDeploymentVersion().GetBuildId(); current != version {
 		return fmt.Errorf("the work of %s goes to version %q and this worker has %q; gongzhi-worker take-over gives it to this one", queue, current, version)
@@ -100,9 +100,9 @@ func buildID(p *taskqueuepb.PollerInfo) string {
 }
 
 // Queue returns a task queue's backlog of workflow and activity tasks, and its workflow pollers. title only labels the result.
-func (m *Inspector) Queue(ctx context.Context, name, title string) (record.Queue, error) {
+func (insp *Inspector) Queue(ctx context.Context, name, title string) (record.Queue, error) {
 	q := record.Queue{Name: name, Title: title}
-	lanes, err := m.QueueStats(ctx, name)
+	lanes, err := insp.QueueStats(ctx, name)
 	if err != nil {
 		return q, err
 	}
@@ -118,8 +118,8 @@ func (m *Inspector) Queue(ctx context.Context, name, title string) (record.Queue
 }
 
 // Version returns the engine's version. It is the cheapest call that the engine has.
-func (m *Inspector) Version(ctx context.Context) (string, error) {
-	r, err := m.client.WorkflowService().GetSystemInfo(ctx, &workflowservice.GetSystemInfoRequest{})
+func (insp *Inspector) Version(ctx context.Context) (string, error) {
+	r, err := insp.client.WorkflowService().GetSystemInfo(ctx, &workflowservice.GetSystemInfoRequest{})
 	if err != nil {
 		return "", fmt.Errorf("ask the engine for its version: %w", err)
 	}
@@ -127,27 +127,27 @@ func (m *Inspector) Version(ctx context.Context) (string, error) {
 }
 
 // Ping returns an error unless the engine responds.
-func (m *Inspector) Ping(ctx context.Context) error {
-	_, err := m.Version(ctx)
+func (insp *Inspector) Ping(ctx context.Context) error {
+	_, err := insp.Version(ctx)
 	return err
 }
 
 // Retention returns how long the namespace keeps closed workflows.
-func (m *Inspector) Retention(ctx context.Context) (time.Duration, error) {
-	r, err := m.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: m.namespace})
+func (insp *Inspector) Retention(ctx context.Context) (time.Duration, error) {
+	r, err := insp.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: insp.namespace})
 	if err != nil {
-		return 0, fmt.Errorf("describe the namespace %s: %w", m.namespace, m.explainMissingNamespace(err))
+		return 0, fmt.Errorf("describe the namespace %s: %w", insp.namespace, insp.explainMissingNamespace(err))
 	}
 	return r.GetConfig().GetWorkflowExecutionRetentionTtl().AsDuration(), nil
 }
 
 // Namespace returns the Inspector's namespace.
-func (m *Inspector) Namespace() string { return m.namespace }
+func (insp *Inspector) Namespace() string { return insp.namespace }
 
 // explainMissingNamespace replaces a NamespaceNotFound error with a refusal in Chinese. Other errors pass through.
-func (m *Inspector) explainMissingNamespace(err error) error {
+func (insp *Inspector) explainMissingNamespace(err error) error {
 	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
-		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过", m.namespace)
+		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过", insp.namespace)
 	}
 	return err
 }

@@ -36,13 +36,13 @@ func (d described) DescribeTaskQueue(context.Context, *workflowservice.DescribeT
 func TestOnlyWorkersOfTheCurrentVersionCount(t *testing.T) {
 	t.Parallel()
 	for current, workers := range map[string]int{"": 1, "1": 1, "2": 0} {
-		m := NewInspector(describedClient{service: described{current: current}}, "gongzhi")
-		q, err := m.Queue(t.Context(), TaskQueue, "办件")
+		insp := NewInspector(describedClient{service: described{current: current}}, "gongzhi")
+		q, err := insp.Queue(t.Context(), TaskQueue, "办件")
 		require.NoError(t, err)
 		require.Equal(t, workers, q.Workers, current)
 		require.Equal(t, current, q.Versions.Current)
 		require.Len(t, q.Versions.Idle, 2-workers)
 		require.NotContains(t, q.Versions.Idle, current)
-		require.Equal(t, current == "1", m.Serves(t.Context(), TaskQueue, "1") == nil)
+		require.Equal(t, current == "1", insp.Serves(t.Context(), TaskQueue, "1") == nil)
 	}
 }

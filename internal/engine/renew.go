@@ -20,20 +20,20 @@ const RebuildLimit = 3 * time.Minute
 
 // StopForRebuild terminates a case's latest run, and returns its events after sequence number head, up to the first gap. The caller must
 // append those events before it reads the event log, because the processes that first received them may append them much later.
-func (m *Inspector) StopForRebuild(ctx context.Context, number string, head int64, by record.RepairRequest) ([]procedure.Event, error) {
+func (insp *Inspector) StopForRebuild(ctx context.Context, number string, head int64, by record.RepairRequest) ([]procedure.Event, error) {
 	id := procedure.WorkflowID(number)
 	by.Reason = stoppedForRebuild
-	if err := m.Terminate(ctx, record.Inside{Workflow: id}, by); err != nil { // whichever run is the latest
+	if err := insp.Terminate(ctx, record.Inside{Workflow: id}, by); err != nil { // whichever run is the latest
 		return nil, fmt.Errorf("stop %s: %w", number, err)
 	}
 	later := map[int64]procedure.Event{}
-	history := m.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+	history := insp.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 	for history.HasNext() {
 		entry, err := history.Next()
 		if err != nil {
 			return nil, fmt.Errorf("read the history of %s: %w", number, err)
 		}
-		events, _, err := decodeCaseEvents(m.data, entry, map[int64]bool{})
+		events, _, err := decodeCaseEvents(insp.data, entry, map[int64]bool{})
 		if err != nil {
 			return nil, fmt.Errorf("event %d of %s: %w", entry.GetEventId(), id, err)
 		}

@@ -11,14 +11,14 @@ import (
 // Snapshot builds, from a case's rows, the state that permission checks read. of is the case's procedure. clocks are the case's
 // deadlines; if the caller passes none, the snapshot has no clocks.
 func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
-	k := d.Case
-	of.Confined = k.Confined // a migration does not change it
+	c := d.Case
+	of.Confined = c.Confined // a migration does not change it
 	snapshot := procedure.Snapshot{
-		Procedure: of, Now: now, State: k.State, Suspended: k.Suspended, Applicant: k.UnitName, Joined: k.JoinedTo != "", Correction: k.Correction,
-		Initiator: procedure.Actor{User: k.Initiator, Name: k.InitiatorName, Unit: k.Unit, Role: k.InitiatorRole},
-		Sealed:    of.Sealed != "" && k.State == procedure.Executing,
+		Procedure: of, Now: now, State: c.State, Suspended: c.Suspended, Applicant: c.UnitName, Joined: c.JoinedTo != "", Correction: c.Correction,
+		Initiator: procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole},
+		Sealed:    of.Sealed != "" && c.State == procedure.Executing,
 
-		EndRecorded: !k.State.Open(),
+		EndRecorded: !c.State.Open(),
 	}
 	var halted []string
 	hasSealingAnswer := false
@@ -48,8 +48,8 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 			snapshot.Open = append(snapshot.Open, w.What)
 		}
 	}
-	for _, c := range clocks {
-		snapshot.Clocks = append(snapshot.Clocks, c.clockSnapshot(slices.Contains(halted, c.Clock)))
+	for _, deadline := range clocks {
+		snapshot.Clocks = append(snapshot.Clocks, deadline.clockSnapshot(slices.Contains(halted, deadline.Clock)))
 	}
 	snapshot.Tasks = d.taskSnapshots(of, snapshot.Clocks)
 	snapshot.Passed = func(t procedure.TaskSnapshot) bool {

@@ -39,24 +39,24 @@ type Earlier struct {
 
 // Check returns the findings on an application, including its matches on the task lists. A finding at level Block refuses the form.
 func Check(f Form, c Context) []procedure.Finding {
-	var k checker
-	k.checkTextFields(f)
-	k.checkDates(f, c)
-	k.suggestEarliestStart(f, c)
-	k.checkNeededStart(f, c)
-	k.checkFundsAndWorkload(f)
-	k.checkCommunities(f, c)
-	k.warnOfDemands(f, "要求社区%s属于加重负担，会审时须说明理由")
-	k.checkRenewal(f, c)
-	k.checkReapplication(f, c)
-	k.checkLists(f, c)
-	k.warnOfDuplicates(f, c)
-	return k.Findings
+	var ch checker
+	ch.checkTextFields(f)
+	ch.checkDates(f, c)
+	ch.suggestEarliestStart(f, c)
+	ch.checkNeededStart(f, c)
+	ch.checkFundsAndWorkload(f)
+	ch.checkCommunities(f, c)
+	ch.warnOfDemands(f, "要求社区%s属于加重负担，会审时须说明理由")
+	ch.checkRenewal(f, c)
+	ch.checkReapplication(f, c)
+	ch.checkLists(f, c)
+	ch.warnOfDuplicates(f, c)
+	return ch.Findings
 }
 
 type checker struct{ procedure.Findings }
 
-func (k *checker) checkTextFields(f Form) {
+func (ch *checker) checkTextFields(f Form) {
 	for _, t := range []struct {
 		field, label, text string
 		limit              int
@@ -68,49 +68,49 @@ func (k *checker) checkTextFields(f Form) {
 		{field: "not_negative", label: "不属于负面清单的理由", text: f.NotNegative, limit: maxText, need: false},
 		{field: "impact", label: "居民影响", text: f.Impact, limit: maxText, need: false}, {field: "exit", label: "退出条件", text: f.Exit, limit: maxText, need: true}, {field: "contact", label: "联系人", text: f.Contact, limit: maxTitle, need: true},
 	} {
-		k.checkText(t.field, t.label, t.text, t.limit, t.need)
+		ch.checkText(t.field, t.label, t.text, t.limit, t.need)
 	}
 }
 
 // checkText blocks a text that is too long, or blank although need is true. A text whose limit is maxTitle must be one line.
-func (k *checker) checkText(field, label, text string, limit int, need bool) {
+func (ch *checker) checkText(field, label, text string, limit int, need bool) {
 	switch n := utf8.RuneCountInString(text); {
 	case need && strings.TrimSpace(text) == "":
-		k.Block("form.required", field, "请填写%s", label)
+		ch.Block("form.required", field, "请填写%s", label)
 	case limit == maxTitle && strings.ContainsAny(text, "\r\n\u2028\u2029"):
-		k.Block("form.one_line", field, "%s只能写一行", label)
+		ch.Block("form.one_line", field, "%s只能写一行", label)
 	case n > limit:
-		k.Block("form.too_long", field, "%s最多 %d 字，现在 %d 字", label, limit, n)
+		ch.Block("form.too_long", field, "%s最多 %d 字，现在 %d 字", label, limit, n)
 	}
 }
 
 // checkTerm checks that the start and end dates agree with each other and with the kind of term (temporary or long-term).
-func (k *checker) checkTerm(f Form) {
+func (ch *checker) checkTerm(f Form) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
-		k.Block("form.term", "term", "请选择临时或长期")
+		ch.Block("form.term", "term", "请选择临时或长期")
 	case f.Term == Temporary && f.End.IsZero():
-		k.Block("form.end_missing", "end", "临时事项须有结束日期")
+		ch.Block("form.end_missing", "end", "临时事项须有结束日期")
 	case f.Term == LongTerm && !f.End.IsZero():
-		k.Block("form.end_of_long_term", "end", "长期事项不填结束日期")
+		ch.Block("form.end_of_long_term", "end", "长期事项不填结束日期")
 	}
 	isOneDayEmergency := f.Urgent && f.Start == f.End
 	if f.Start.IsZero() {
-		k.Block("form.start_missing", "start", "请填写开始日期")
+		ch.Block("form.start_missing", "start", "请填写开始日期")
 	} else if !f.End.IsZero() && !f.Start.Before(f.End) && !isOneDayEmergency {
-		k.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
+		ch.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
 	}
 }
 
 // blockFarDates blocks a start or end date whose year is probably mistyped, and reports whether it found one.
-func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
+func (ch *checker) blockFarDates(f Form, today calendar.Date) bool {
 	switch lastStart, lastEnd := today.Year+5, today.Year+10; {
 	case f.Start.Year > lastStart:
-		k.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", lastStart)
+		ch.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", lastStart)
 	case f.Urgent && f.Start.Year < today.Year-1:
-		k.Block("form.date_far", "start", "开始日期太早，请核对年份")
+		ch.Block("form.date_far", "start", "开始日期太早，请核对年份")
 	case f.End.Year > lastEnd:
-		k.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", lastEnd)
+		ch.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", lastEnd)
 	default:
 		return false
 	}
@@ -119,26 +119,26 @@ func (k *checker) blockFarDates(f Form, today calendar.Date) bool {
 
 // checkDates checks the term, and blocks a start that is past, years away or within the required lead time. An urgent application
 // needs a declared emergency instead of the lead time, and may have begun.
-func (k *checker) checkDates(f Form, c Context) {
-	k.checkTerm(f)
+func (ch *checker) checkDates(f Form, c Context) {
+	ch.checkTerm(f)
 	if f.Start.IsZero() {
 		return
 	}
 	if f.Start.Before(c.Today) && !f.Urgent {
-		k.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
+		ch.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
 		return
 	}
-	if k.blockFarDates(f, c.Today) {
+	if ch.blockFarDates(f, c.Today) {
 		return
 	}
 	if f.Urgent {
 		if strings.TrimSpace(f.Declaration) == "" {
-			k.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
+			ch.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
 		}
 		if f.Start.Before(cmp.Or(c.Filed, c.Today)) {
-			k.Warn("admission.begun", "start", "这项工作在申请以前，已于 %s开始", f.Start.Long())
+			ch.Warn("admission.begun", "start", "这项工作在申请以前，已于 %s开始", f.Start.Long())
 		}
-		k.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s", c.Figures[Regularisation], c.Sources.Note(Regularisation))
+		ch.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s", c.Figures[Regularisation], c.Sources.Note(Regularisation))
 		return
 	}
 	lead := int(c.Figures[FilingLead])
@@ -146,25 +146,25 @@ func (k *checker) checkDates(f Form, c Context) {
 	switch {
 	case f.Start.Before(earliest):
 		const remedy = "。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
-		k.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead, earliest.Long(), c.Sources.Note(FilingLead))
+		ch.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead, earliest.Long(), c.Sources.Note(FilingLead))
 	case provisional:
-		k.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
+		ch.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
-		k.Fine("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
+		ch.Fine("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
 	}
 }
 
 // checkNeededStart checks the earlier day that the applicant asks for, and points it out to those who review the application.
-func (k *checker) checkNeededStart(f Form, c Context) {
+func (ch *checker) checkNeededStart(f Form, c Context) {
 	const code, field = "admission.needed_start", "needed_start"
 	switch {
 	case f.NeededStart.IsZero() || f.Start.IsZero():
 	case f.NeededStart.Before(cmp.Or(c.Filed, c.Today)):
-		k.Block(code, field, "希望提前到的 %s已经过去", f.NeededStart.Long())
+		ch.Block(code, field, "希望提前到的 %s已经过去", f.NeededStart.Long())
 	case f.NeededStart.After(f.Start):
-		k.Block(code, field, "「希望提前到」不能晚于开始日期；不用提前的请不填")
+		ch.Block(code, field, "「希望提前到」不能晚于开始日期；不用提前的请不填")
 	case f.NeededStart.Before(f.Start):
-		k.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期", f.NeededStart.Long())
+		ch.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期", f.NeededStart.Long())
 	}
 }
 
@@ -174,7 +174,7 @@ func (c Context) earliestStart() (day calendar.Date, provisional bool) {
 }
 
 // suggestEarliestStart adds the earliest possible day to every finding about the start date. An emergency has no such day.
-func (k *checker) suggestEarliestStart(f Form, c Context) {
+func (ch *checker) suggestEarliestStart(f Form, c Context) {
 	if f.Urgent {
 		return
 	}
@@ -182,43 +182,43 @@ func (k *checker) suggestEarliestStart(f Form, c Context) {
 	if first.Before(c.Today) {
 		first = c.Today
 	}
-	for i, found := range k.Findings {
+	for i, found := range ch.Findings {
 		if found.Field == "start" {
-			k.Findings[i].Earliest = first.String()
+			ch.Findings[i].Earliest = first.String()
 		}
 	}
 }
 
 // checkFundsAndWorkload blocks funds or person-days per community that are out of range. It warns of zero funds, or notes the total.
-func (k *checker) checkFundsAndWorkload(f Form) {
+func (ch *checker) checkFundsAndWorkload(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
-		k.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
+		ch.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
 	case f.Fen == 0:
-		k.Warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收")
+		ch.Warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收")
 	default:
-		k.Fine("admission.money", "fen", "每社区 %s 元，合计 %s 元", rules.Yuan(f.Fen), rules.Yuan(f.Money()))
+		ch.Fine("admission.money", "fen", "每社区 %s 元，合计 %s 元", rules.Yuan(f.Fen), rules.Yuan(f.Money()))
 	}
 	if f.PersonDays < 1 || f.PersonDays > maxPersonDays {
-		k.Block("form.person_days", "person_days", "请填写每社区工作量（人·天），1 至 %d", maxPersonDays)
+		ch.Block("form.person_days", "person_days", "请填写每社区工作量（人·天），1 至 %d", maxPersonDays)
 	}
 }
 
-func (k *checker) checkCommunities(f Form, c Context) {
+func (ch *checker) checkCommunities(f Form, c Context) {
 	if len(f.Communities) == 0 {
-		k.Block("form.communities", "communities", "请选择涉及的社区")
+		ch.Block("form.communities", "communities", "请选择涉及的社区")
 	}
 	if len(f.Communities) > maxCommunities {
-		k.Block("form.communities_many", "communities", "一次最多 %d 个社区", maxCommunities)
+		ch.Block("form.communities_many", "communities", "一次最多 %d 个社区", maxCommunities)
 		return
 	}
 	seen := map[string]bool{}
 	for _, code := range f.Communities {
 		switch {
 		case seen[code]:
-			k.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
+			ch.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
 		case !slices.Contains(c.Communities, code):
-			k.Block("form.community_unknown", "communities", "本区没有社区 %s", code)
+			ch.Block("form.community_unknown", "communities", "本区没有社区 %s", code)
 		}
 		seen[code] = true
 	}
@@ -240,24 +240,24 @@ func listBurdens(f Form) []burden {
 }
 
 // warnOfDemands warns of each burden that a form asks for. format is the message, with a %s for the burden's name.
-func (k *checker) warnOfDemands(f Form, format string) {
+func (ch *checker) warnOfDemands(f Form, format string) {
 	for _, d := range listBurdens(f) {
 		if d.on {
-			k.Warn("admission.demand", "demands."+d.field, format, d.text)
+			ch.Warn("admission.demand", "demands."+d.field, format, d.text)
 		}
 	}
 }
 
 // checkRenewal blocks a form that renews a case which is not the unit's own, or is neither in execution nor completed.
-func (k *checker) checkRenewal(f Form, c Context) {
+func (ch *checker) checkRenewal(f Form, c Context) {
 	if f.Renews == "" {
 		return
 	}
 	switch e, known := c.Earlier[f.Renews]; {
 	case !known:
-		k.Block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
+		ch.Block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
 	case e.State != procedure.Executing && e.State != procedure.Completed:
-		k.Block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
+		ch.Block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
 	}
 }
 
@@ -268,63 +268,63 @@ const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交�
 const NoList = "本区还没有清单"
 
 // checkLists blocks work on the district's negative list (but see checkNegativeMention), and warns of other matches or of missing lists.
-func (k *checker) checkLists(f Form, c Context) {
+func (ch *checker) checkLists(f Form, c Context) {
 	if c.NoList {
-		k.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
+		ch.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
 		return
 	}
 	hits := rules.Lookup(c.Items, f.Text())
 	for _, hit := range hits {
 		switch {
 		case hit.Near && hit.Item.Kind == rules.Negative:
-			k.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
+			ch.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
 		case hit.Near:
 		case hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, f.Title)) == 0: // the text may only mention the work
-			k.checkNegativeMention(f, hit)
+			ch.checkNegativeMention(f, hit)
 		case hit.Item.Kind == rules.Negative:
-			k.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
-			k.Findings[len(k.Findings)-1].Stops = true
+			ch.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
+			ch.Findings[len(ch.Findings)-1].Stops = true
 		case len(c.Uncovered[hit.Item.No]) > 0:
-			k.Warn("admission.other_communities", "communities", "清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
+			ch.Warn("admission.other_communities", "communities", "清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
 				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		case hit.Item.ValidUntil != nil && (f.End.IsZero() || f.End.String() > *hit.Item.ValidUntil):
-			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(*hit.Item.ValidUntil))
+			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(*hit.Item.ValidUntil))
 		case !f.Start.IsZero() && f.Start.String() < hit.Item.Start:
-			k.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(hit.Item.Start))
+			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(hit.Item.Start))
 		default:
-			k.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
+			ch.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
 		}
 	}
 	if strings.TrimSpace(f.Title) == "" || slices.ContainsFunc(hits, func(h rules.Hit) bool { return !h.Near || h.Item.Kind == rules.Negative }) {
 		return
 	}
-	k.Findings = append(k.Findings, procedure.Finding{Level: procedure.Fine, Neutral: true, Code: "admission.lists", Field: "title",
+	ch.Findings = append(ch.Findings, procedure.Finding{Level: procedure.Fine, Neutral: true, Code: "admission.lists", Field: "title",
 		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"})
 }
 
 // checkNegativeMention blocks a form whose content, but not its title, matches an item of the negative list. If the form states a
 // reason it only warns, and the reviewers decide. An urgent form is always blocked: it reaches the communities before any review.
-func (k *checker) checkNegativeMention(f Form, hit rules.Hit) {
+func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 	words := strings.Join(hit.Words, "」「")
 	const found = RefusalText + "查到的是「社区做什么」里的「%s」："
 	switch {
 	case f.Urgent:
-		k.Block("admission.negative_list", "content", found+"紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
+		ch.Block("admission.negative_list", "content", found+"紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
 			hit.Item.No, hit.Item.Title, words)
 	case strings.TrimSpace(f.NotNegative) == "":
-		k.Block("admission.negative_list", "content", found+"如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。",
+		ch.Block("admission.negative_list", "content", found+"如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。",
 			hit.Item.No, hit.Item.Title, words)
 	default:
-		k.Warn("admission.negative_mentioned", "not_negative", "「社区做什么」里的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
+		ch.Warn("admission.negative_mentioned", "not_negative", "「社区做什么」里的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
 			words, hit.Item.No, hit.Item.Title)
 	}
 }
 
 // warnOfDuplicates warns of running applications for the same work, so that communities do not do it twice.
-func (k *checker) warnOfDuplicates(f Form, c Context) {
+func (ch *checker) warnOfDuplicates(f Form, c Context) {
 	for _, r := range c.Running {
 		if r.Number != f.Renews && r.Number != f.Reapplies && f.IsSameWork(r.Form) {
-			k.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先核对那一件，不要让社区重复做", r.Department, r.Number, r.Stage())
+			ch.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先核对那一件，不要让社区重复做", r.Department, r.Number, r.Stage())
 		}
 	}
 }

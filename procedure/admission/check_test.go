@@ -215,9 +215,9 @@ func TestAnOpenApplicationForTheSameWorkIsWarnedOf(t *testing.T) {
 			"its reapplication": {func(f *Form) { f.Reapplies = "ZR-1" }, ""},
 			"other communities": {func(f *Form) { f.Communities = []string{"0201"} }, ""},
 		} {
-			var k checker
-			k.warnOfDuplicates(changed(tc.change), c)
-			requireObjections(t, tc.want, k.Findings, name)
+			var ch checker
+			ch.warnOfDuplicates(changed(tc.change), c)
+			requireObjections(t, tc.want, ch.Findings, name)
 		}
 	}
 }
@@ -237,20 +237,20 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 		"in an emergency": {func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "只是提到", true },
 			inContent + "紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。"},
 	} {
-		var k checker
-		k.checkLists(changed(tc.change), c)
-		requireObjections(t, tc.want, k.Findings, name)
-		require.Len(t, k.Findings, 1, name)
-		require.Equal(t, name == "in the title", k.Findings[0].Stops, name)
+		var ch checker
+		ch.checkLists(changed(tc.change), c)
+		requireObjections(t, tc.want, ch.Findings, name)
+		require.Len(t, ch.Findings, 1, name)
+		require.Equal(t, name == "in the title", ch.Findings[0].Stops, name)
 	}
 }
 
 func TestAWordOfAListedItemIsWarnedOfOnlyOnTheNegativeList(t *testing.T) {
 	t.Parallel()
 	check := func(kind rules.ItemKind) []procedure.Finding {
-		var k checker
-		k.checkLists(Form{Title: "拆迁"}, Context{Items: []rules.Item{{No: "8", Title: "违法建筑拆迁补偿谈判", Kind: kind}}})
-		return k.Findings
+		var ch checker
+		ch.checkLists(Form{Title: "拆迁"}, Context{Items: []rules.Item{{No: "8", Title: "违法建筑拆迁补偿谈判", Kind: kind}}})
+		return ch.Findings
 	}
 	requireObjections(t, "warn admission.near_negative title 与负面清单第 8 项「违法建筑拆迁补偿谈判」相近，请核对：如属同一事项，不得交由社区办理", check(rules.Negative), "")
 	require.Empty(t, notes(check(rules.Negative)))
@@ -265,10 +265,10 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 	const later = "warn admission.other_days title " + item + "2026年12月31日（周四）到期：如属同一事项，此后的工作须申请准入"
 	c := Context{Items: []rules.Item{{No: "3", Title: application().Title, Kind: rules.Assist, Start: "2026-12-14", ValidUntil: new("2026-12-31")}}}
 	check := func(f Form) []procedure.Finding {
-		var k checker
-		k.checkLists(f, c)
-		require.Empty(t, notes(k.Findings))
-		return k.Findings
+		var ch checker
+		ch.checkLists(f, c)
+		require.Empty(t, notes(ch.Findings))
+		return ch.Findings
 	}
 	for name, tc := range map[string]formCase{
 		"the same days":       {func(*Form) {}, listed},

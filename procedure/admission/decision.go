@@ -16,63 +16,63 @@ import (
 // CheckDecision validates the scope that the joint meeting sets with 附条件准入. applied is the scope that the communities were heard on.
 // The checks of a filing, such as its lead time, do not bind the meeting.
 func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure.Finding {
-	var k checker
-	k.checkDecidedDates(decided, applied, today)
-	k.checkDecidedCommunities(decided, applied)
-	k.checkFundsAndWorkload(decided)
+	var ch checker
+	ch.checkDecidedDates(decided, applied, today)
+	ch.checkDecidedCommunities(decided, applied)
+	ch.checkFundsAndWorkload(decided)
 	if decided.PersonDays > applied.PersonDays {
-		k.Block("admission.more_work", "person_days", "工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
+		ch.Block("admission.more_work", "person_days", "工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
 			applied.PersonDays)
 	}
-	k.checkReports(decided)
-	k.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
-	k.checkText("content", "社区做什么", decided.Content, maxText, true)
-	k.checkText("systems", "台账与系统", decided.Systems, maxText, false)
-	k.checkText("payer", "经费承担", decided.Payer, maxTitle, true)
-	return k.Findings
+	ch.checkReports(decided)
+	ch.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
+	ch.checkText("content", "社区做什么", decided.Content, maxText, true)
+	ch.checkText("systems", "台账与系统", decided.Systems, maxText, false)
+	ch.checkText("payer", "经费承担", decided.Payer, maxTitle, true)
+	return ch.Findings
 }
 
 // checkDecidedDates blocks invalid or expired work dates that the joint meeting set. It warns of a past start or days not applied for.
 // Emergency work keeps its true dates, even if they have passed.
-func (k *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
-	k.checkTerm(f)
-	if f.Start.IsZero() || k.blockFarDates(f, today) {
+func (ch *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
+	ch.checkTerm(f)
+	if f.Start.IsZero() || ch.blockFarDates(f, today) {
 		return
 	}
 	if !f.End.IsZero() && today.After(f.End) && !applied.Urgent {
-		k.Block("admission.expired", "end", "结束日期%s已经过去。仍要开展的，请重定起止日期", f.End.Long())
+		ch.Block("admission.expired", "end", "结束日期%s已经过去。仍要开展的，请重定起止日期", f.End.Long())
 		return
 	}
 	if f.Start.Before(today) && !applied.Urgent {
-		k.Warn("admission.start_past", "start", "开始日期%s已经过去：各社区确认经费到位以后才开始", f.Start.Long())
+		ch.Warn("admission.start_past", "start", "开始日期%s已经过去：各社区确认经费到位以后才开始", f.Start.Long())
 	}
 	heardStart := cmp.Or(applied.NeededStart, applied.Start)
 	if f.Start.Before(heardStart) || (!applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End))) {
-		k.Warn("admission.longer", "end", "起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见")
+		ch.Warn("admission.longer", "end", "起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见")
 	}
 }
 
 // checkDecidedCommunities blocks a decision that names no community, names one twice, or adds one that was not applied for.
-func (k *checker) checkDecidedCommunities(f Form, applied Facts) {
+func (ch *checker) checkDecidedCommunities(f Form, applied Facts) {
 	left := len(applied.Communities)
 	for i, code := range f.Communities {
 		switch {
 		case slices.Contains(f.Communities[:i], code):
-			k.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
+			ch.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
 			return
 		case !slices.Contains(applied.Communities, code):
-			k.Block("admission.not_heard", "communities", "只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正")
+			ch.Block("admission.not_heard", "communities", "只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正")
 			return
 		}
 		left--
 	}
 	switch {
 	case len(f.Communities) == 0:
-		k.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
+		ch.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
 	case left > 0 && applied.Urgent:
-		k.Fine("admission.fewer", "communities", "去掉的 %d 个社区会马上接到通知；已经做了的，申请单位仍须拨付经费", left)
+		ch.Fine("admission.fewer", "communities", "去掉的 %d 个社区会马上接到通知；已经做了的，申请单位仍须拨付经费", left)
 	case left > 0:
-		k.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们", len(f.Communities), left)
+		ch.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们", len(f.Communities), left)
 	}
 }
 
@@ -124,11 +124,11 @@ func checkRemovedDemands(decided, reviewed Form) []procedure.Finding {
 			struck = append(struck, d.text)
 		}
 	}
-	var k checker
+	var ch checker
 	if len(struck) > 0 && decided.Content == reviewed.Content {
-		k.Warn("admission.struck_demand", "content", "已去掉%s，但「社区做什么」没有改，会照原样公布。里面还写着这些要求的，请一并删去", strings.Join(struck, "、"))
+		ch.Warn("admission.struck_demand", "content", "已去掉%s，但「社区做什么」没有改，会照原样公布。里面还写着这些要求的，请一并删去", strings.Join(struck, "、"))
 	}
-	return k.Findings
+	return ch.Findings
 }
 
 // checkAddedNegativeWork blocks the items of the negative list that the decided text names and the reviewed one does not.
@@ -140,13 +140,13 @@ func (i intake) checkAddedNegativeWork(ctx context.Context, decided, reviewed Fo
 	if err != nil {
 		return nil, err
 	}
-	var k checker
+	var ch checker
 	for _, hit := range rules.Match(list.ItemsOn(today), decided.Text()) {
 		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
-			k.Block("admission.negative_list", "content", "改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
+			ch.Block("admission.negative_list", "content", "改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
 		}
 	}
-	return k.Findings, nil
+	return ch.Findings, nil
 }
 
 // loadAppliedScope returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.

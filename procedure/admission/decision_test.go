@@ -63,11 +63,11 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 
 func TestTheMeetingIsToldHowManyCommunitiesItLeavesOut(t *testing.T) {
 	t.Parallel()
-	var k checker
-	k.checkDecidedCommunities(application(), application().Facts(""))
-	require.Empty(t, k.Findings)
-	k.checkDecidedCommunities(Form{Communities: []string{"0102"}}, application().Facts(""))
-	require.Equal(t, []string{"准入 1 个社区。申请里的另外 1 个不在其中，公布时会告知它们"}, notes(k.Findings))
+	var ch checker
+	ch.checkDecidedCommunities(application(), application().Facts(""))
+	require.Empty(t, ch.Findings)
+	ch.checkDecidedCommunities(Form{Communities: []string{"0102"}}, application().Facts(""))
+	require.Equal(t, []string{"准入 1 个社区。申请里的另外 1 个不在其中，公布时会告知它们"}, notes(ch.Findings))
 }
 
 // atTheMeeting returns a district in which f waits for the joint meeting, and the filer who answers for it.

@@ -69,12 +69,12 @@ func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.F
 
 // checkReapplication warns of similar rejected applications. It blocks a reapplication that exceeds the allowed number, states no
 // new facts, or names no rejected case of the unit.
-func (k *checker) checkReapplication(f Form, c Context) {
+func (ch *checker) checkReapplication(f Form, c Context) {
 	named := 0
 	for _, r := range c.Rejected {
 		if r.Number != f.Reapplies && named < namedRejections && (r.Own || f.sharesCommunity(r.Form)) {
 			named++
-			k.Warn("admission.rejected_alike", "title", "%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
+			ch.Warn("admission.rejected_alike", "title", "%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
 		}
 	}
 	if f.Reapplies == "" {
@@ -89,16 +89,16 @@ func (k *checker) checkReapplication(f Form, c Context) {
 	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
 	switch {
 	case !known:
-		k.Block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
+		ch.Block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
 	case e.State != procedure.Rejected:
-		k.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
+		ch.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
 	case int64(e.Reapplied) >= c.Figures[Reapplications]:
-		k.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项只能再申请 %d 次%s，不能再申请了"+otherwise,
+		ch.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项只能再申请 %d 次%s，不能再申请了"+otherwise,
 			explained, c.Figures[Reapplications], c.Sources.Note(Reapplications))
 	case strings.TrimSpace(f.NewFacts) == "":
-		k.Block("admission.new_facts", "new_facts", "%s。再次申请须写明新的事实"+otherwise, explained)
+		ch.Block("admission.new_facts", "new_facts", "%s。再次申请须写明新的事实"+otherwise, explained)
 	default:
-		k.Warn("admission.reapplies", "reapplies", "%s。本件是再次申请", rejected)
+		ch.Warn("admission.reapplies", "reapplies", "%s。本件是再次申请", rejected)
 	}
 }
 

@@ -129,14 +129,14 @@ func TestAdmissionRejectionCountsUntilTheMatterIsAdmitted(t *testing.T) {
 func TestThreeAlikeRejectionsAreNamedIfTheyAreOwnOrShareACommunity(t *testing.T) {
 	t.Parallel()
 	elsewhere := Form{Communities: []string{"0201"}}
-	var k checker
-	k.checkReapplication(application(), Context{Rejected: []Rejected{
+	var ch checker
+	ch.checkReapplication(application(), Context{Rejected: []Rejected{
 		{Number: "ZR-5", Form: elsewhere}, {Number: "ZR-4", Own: true, Form: elsewhere}, {Number: "ZR-3", Form: application()},
 		{Number: "ZR-2", Own: true}, {Number: "ZR-1", Own: true},
 	}})
 	require.Equal(t, slicex.Map([]string{"ZR-4", "ZR-3", "ZR-2"}, func(number string) string {
 		return "warn admission.rejected_alike title 申请过相近的工作，联席会议不予准入：" + number + "。请核对是不是同一件事"
-	}), objections(k.Findings))
+	}), objections(ch.Findings))
 }
 
 func TestManyAlikeRejectionsDoNotHideOneOfTheSameTitle(t *testing.T) {

@@ -43,11 +43,11 @@ func proposeReports(f Form, today calendar.Date) Reports {
 }
 
 // checkReports blocks an unknown choice, and a final report of work that has no end.
-func (k *checker) checkReports(f Form) {
+func (ch *checker) checkReports(f Form) {
 	switch {
 	case f.Reports != "" && f.Reports.Sentence() == "":
-		k.Block("form.reports", "reports", "请选择不用报送、结束时报送一次或者每月报送")
+		ch.Block("form.reports", "reports", "请选择不用报送、结束时报送一次或者每月报送")
 	case f.Reports == FinalReport && f.Term == LongTerm:
-		k.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择不用报送或者每月报送")
+		ch.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择不用报送或者每月报送")
 	}
 }

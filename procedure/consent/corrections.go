@@ -54,33 +54,33 @@ func hasFollowedLegalKind(p procedure.Progress) bool {
 	return p.Pinned.Initiator.Role == procedure.OwnersCommittee || p.HasPassed(Advice.Name)
 }
 
-// draftNotice returns the parts of the published notice n that quote facts which can still be corrected once it is out.
-func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
-	draft := f.draftContent(n)
-	if n.What != polling.RulingNotice { // the street signs that
+// draftNotice returns the parts of the published notice that quote facts which can still be corrected once it is out.
+func (f Facts) draftNotice(notice procedure.Posted) procedure.Posted {
+	draft := f.draftContent(notice)
+	if notice.What != polling.RulingNotice { // the street signs that
 		draft.Text += "\n落款：" + f.Host
 	}
 	return draft
 }
 
 // draftContent is draftNotice without the signature.
-func (f Facts) draftContent(n procedure.Posted) procedure.Posted {
+func (f Facts) draftContent(notice procedure.Posted) procedure.Posted {
 	switch {
-	case n.What == NoticeRoll:
+	case notice.What == NoticeRoll:
 		return f.BareRollNotice("", "")
-	case n.What == NoticeVote:
-		if f.hasFormerProposer(n) {
+	case notice.What == NoticeVote:
+		if f.hasFormerProposer(notice) {
 			f.ProposerName = ""
 		}
-		return procedure.Posted{Title: f.NoticeTitle(n.What), Text: "提议人：" + f.ProposedBy()}
-	case n.What == NoticeProvisional && namesWhoTakesQueries(n):
-		return f.ProvisionalResultNotice("", n.Objections)
-	case n.What == NoticeProgress: // the rest of its title depends on an answer
+		return procedure.Posted{Title: f.NoticeTitle(notice.What), Text: "提议人：" + f.ProposedBy()}
+	case notice.What == NoticeProvisional && namesWhoTakesQueries(notice):
+		return f.ProvisionalResultNotice("", notice.Objections)
+	case notice.What == NoticeProgress: // the rest of its title depends on an answer
 		return procedure.Posted{Title: f.Title}
-	case n.What == NoticeExtended && n.Title == noticeNames[n.What]: // earlier releases did not name the matter
+	case notice.What == NoticeExtended && notice.Title == noticeNames[notice.What]: // earlier releases did not name the matter
 		return procedure.Posted{}
-	case noticeNames[n.What] != "":
-		return procedure.Posted{Title: f.NoticeTitle(n.What)}
+	case noticeNames[notice.What] != "":
+		return procedure.Posted{Title: f.NoticeTitle(notice.What)}
 	}
 	return procedure.Posted{}
 }

@@ -25,9 +25,9 @@ var enclosures = map[string]struct {
 	NoticeAccounts: {stage: Accounts, files: "决算", ifNotPublic: "决算由组织者在公示栏张贴。"},
 }
 
-// writeEnclosure returns the text and the files that the notice n publishes of the answer that has led to it.
-func writeEnclosure(n procedure.Posted, _ []byte, before []procedure.Event) (procedure.Content, error) {
-	enclosure, has := enclosures[n.What]
+// writeEnclosure returns the text and the files that the notice publishes of the answer that has led to it.
+func writeEnclosure(notice procedure.Posted, _ []byte, before []procedure.Event) (procedure.Content, error) {
+	enclosure, has := enclosures[notice.What]
 	if !has {
 		return procedure.Content{}, nil
 	}

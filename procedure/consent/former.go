@@ -22,32 +22,32 @@ var formerNotices = []struct {
 
 // ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from the title,
 // and the minimum display period from the figures pinned in the filing.
-func (intake) ReadFormerNotice(f procedure.Filing, n procedure.Posted) (procedure.Posted, error) {
+func (intake) ReadFormerNotice(f procedure.Filing, notice procedure.Posted) (procedure.Posted, error) {
 	for _, p := range formerNotices {
-		if !strings.HasSuffix(n.Title, p.title) {
+		if !strings.HasSuffix(notice.Title, p.title) {
 			continue
 		}
 		facts, err := decodeFacts(f)
 		if err != nil {
-			return n, err
+			return notice, err
 		}
 		span, basis := p.shown(facts)
-		n.What, n.Basis = p.what, basis
+		notice.What, notice.Basis = p.what, basis
 		if least, err := span.Period(f.Figures); err == nil { // without the figure nobody can say that its display is too short
-			n.Least = &least
+			notice.Least = &least
 		}
 		break
 	}
-	return n, nil
+	return notice, nil
 }
 
 // hasFormerProposer reports whether a vote's notice gives the label of a choice for the proposing body, as earlier releases did.
 // A correction must quote those words.
-func (f Facts) hasFormerProposer(n procedure.Posted) bool {
-	return strings.Contains(n.Blocks().String(), "提议人："+proposers[f.Proposer]+"。")
+func (f Facts) hasFormerProposer(notice procedure.Posted) bool {
+	return strings.Contains(notice.Blocks().String(), "提议人："+proposers[f.Proposer]+"。")
 }
 
 // namesWhoTakesQueries reports whether the notice of a provisional result names the organiser in its text. Early ones do not.
-func namesWhoTakesQueries(n procedure.Posted) bool {
-	return strings.Contains(n.Blocks().String(), "24:00以前向")
+func namesWhoTakesQueries(notice procedure.Posted) bool {
+	return strings.Contains(notice.Blocks().String(), "24:00以前向")
 }

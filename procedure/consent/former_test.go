@@ -13,9 +13,9 @@ func TestAFormerNoticeIsRecognisedByItsTitle(t *testing.T) {
 	t.Parallel()
 	filed := procedure.Filing{Figures: figures(t), Facts: encode(t, Facts{LegalKind: Owners278})}
 	read := func(title string) procedure.Posted {
-		n, err := intake{}.ReadFormerNotice(filed, procedure.Posted{Title: "外墙改造：" + title})
+		notice, err := intake{}.ReadFormerNotice(filed, procedure.Posted{Title: "外墙改造：" + title})
 		require.NoError(t, err)
-		return n
+		return notice
 	}
 	for title, want := range map[string]struct {
 		what string
@@ -24,10 +24,10 @@ func TestAFormerNoticeIsRecognisedByItsTitle(t *testing.T) {
 		"清册公示": {NoticeRoll, 15}, "表决公告": {NoticeVote, 15}, "初步统计结果": {NoticeProvisional, 7},
 		"表决结果公告": {NoticeResult, 30}, "居民会议决定公告": {NoticeMeeting, 30}, "决算公告": {NoticeAccounts, 30},
 	} {
-		n := read(title)
-		require.Equal(t, want.what, n.What, title)
-		require.Equal(t, &calendar.Period{N: want.days, Unit: calendar.Day}, n.Least, title)
-		require.NotEmpty(t, n.Basis.Text, title)
+		notice := read(title)
+		require.Equal(t, want.what, notice.What, title)
+		require.Equal(t, &calendar.Period{N: want.days, Unit: calendar.Day}, notice.Least, title)
+		require.NotEmpty(t, notice.Basis.Text, title)
 	}
 	require.Equal(t, procedure.Posted{Title: "外墙改造：施工进展公开"}, read("施工进展公开"))
 	filed.Figures = nil

@@ -23,11 +23,11 @@ func Intake(r polling.Reads) procedure.Intake {
 }
 
 // writeNotice returns what officials have written for a notice: the ground of a ruling, or an enclosure.
-func writeNotice(n procedure.Posted, form []byte, before []procedure.Event) (procedure.Content, error) {
-	if n.What == polling.RulingNotice {
-		return writeRulingGround(n, before)
+func writeNotice(notice procedure.Posted, form []byte, before []procedure.Event) (procedure.Content, error) {
+	if notice.What == polling.RulingNotice {
+		return writeRulingGround(notice, before)
 	}
-	return writeEnclosure(n, form, before)
+	return writeEnclosure(notice, form, before)
 }
 
 // Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and plans its timetable.

@@ -47,13 +47,13 @@ func (f Facts) RulingNotice(answer procedure.Answer, signed, until string) proce
 	}
 }
 
-// writeRulingGround returns the reason that the street gave with its ruling, for the notice n of that ruling. It is always
+// writeRulingGround returns the reason that the street gave with its ruling, for the notice of that ruling. It is always
 // published, and the notice encloses it so that the public page follows a correction.
-func writeRulingGround(n procedure.Posted, before []procedure.Event) (procedure.Content, error) {
+func writeRulingGround(notice procedure.Posted, before []procedure.Event) (procedure.Content, error) {
 	var past procedure.History
 	if err := past.Fold(before, nil); err != nil {
 		return procedure.Content{}, err
 	}
 	ground := "理由：" + procedure.FullStop(past.LastOpinion(Ruling))
-	return procedure.Content{Body: blocks.Text(ground), Facts: polling.Enclosed{Text: n.Text + ground}}, nil
+	return procedure.Content{Body: blocks.Text(ground), Facts: polling.Enclosed{Text: notice.Text + ground}}, nil
 }

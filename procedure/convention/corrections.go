@@ -48,8 +48,8 @@ func needsNewNotice(p procedure.Progress) bool {
 	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool { return n.What == NoticeMeeting && n.Seq > held.Seq })
 }
 
-// draftNotice returns the published notice n as it would read with these facts.
-func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
-	_, drafted := f.DisplayNotice(n.What)
+// draftNotice returns the published notice as it would read with these facts.
+func (f Facts) draftNotice(notice procedure.Posted) procedure.Posted {
+	_, drafted := f.DisplayNotice(notice.What)
 	return drafted
 }

@@ -39,116 +39,116 @@ func joinNames(people []Person) string {
 }
 
 // checkVetted blocks candidates and newly withdrawn people who were not vetted, and candidates who fail checkUnchanged.
-func (k *checker) checkVetted(h *history) {
+func (ch *checker) checkVetted(h *history) {
 	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
-	for _, p := range k.form.People {
+	for _, p := range ch.form.People {
 		at := indexOfPerson(h.vetted, p)
 		if at < 0 {
-			k.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, electing.LawCommittee, remedy)
+			ch.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, electing.LawCommittee, remedy)
 			continue
 		}
-		k.checkUnchanged(p, h.vetted[at], remedy)
+		ch.checkUnchanged(p, h.vetted[at], remedy)
 	}
-	for _, name := range except(k.form.Withdrawn, h.withdrawn) {
+	for _, name := range except(ch.form.Withdrawn, h.withdrawn) {
 		if !slices.ContainsFunc(h.vetted, func(p Person) bool { return p.isAmong([]string{name}) }) {
-			k.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s", name, joinNames(h.vetted))
+			ch.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s", name, joinNames(h.vetted))
 		}
 	}
 }
 
 // checkUnchanged blocks a candidate p whose office, sex or close relative differs from the vetted entry, because the count depends
 // on them. remedy is the advice that ends the message.
-func (k *checker) checkUnchanged(p, vetted Person, remedy string) {
-	switch relative := k.form.declaredRelativeOf(vetted); {
+func (ch *checker) checkUnchanged(p, vetted Person, remedy string) {
+	switch relative := ch.form.declaredRelativeOf(vetted); {
 	case p.Office != vetted.Office:
-		k.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
+		ch.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
 	case p.Sex != vetted.Sex:
-		k.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, electing.LawCommittee, remedy)
-	case relative != "" && k.form.declaredRelativeOf(p) != relative:
-		k.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, electing.LawCommittee, remedy)
+		ch.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, electing.LawCommittee, remedy)
+	case relative != "" && ch.form.declaredRelativeOf(p) != relative:
+		ch.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, electing.LawCommittee, remedy)
 	}
 }
 
 // checkNotStaffOrProxy blocks a new candidate who is election staff or votes as somebody's proxy. remedy ends the message.
-func (k *checker) checkNotStaffOrProxy(p Person, remedy string) {
-	if slices.ContainsFunc(k.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
-		k.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, k.sources.Cite(provisionStaff), remedy)
+func (ch *checker) checkNotStaffOrProxy(p Person, remedy string) {
+	if slices.ContainsFunc(ch.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
+		ch.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, ch.sources.Cite(provisionStaff), remedy)
 	}
-	if slices.ContainsFunc(k.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
-		k.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, electing.LawCommittee, remedy)
+	if slices.ContainsFunc(ch.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
+		ch.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, electing.LawCommittee, remedy)
 	}
 }
 
 // checkRenomination checks a further nomination. Once the final list is published, people can only be added.
-func (k *checker) checkRenomination(h *history) {
+func (ch *checker) checkRenomination(h *history) {
 	if hint := h.restoreHint(); hint != "" {
-		k.Warn("election.withdrawn", "people", "%s", hint)
+		ch.Warn("election.withdrawn", "people", "%s", hint)
 	}
 	if h.nominating == Final.Name {
-		k.checkNomination()
+		ch.checkNomination()
 		return
 	}
 	var added []Person
 	second := h.nominating == Arrange.Name || h.decided
-	for _, p := range k.form.People {
+	for _, p := range ch.form.People {
 		at := indexOfPerson(h.standing, p)
 		switch {
 		case at < 0, second && p.Office != h.standing[at].Office: // who lost may stand for another office
 			added = append(added, p)
-			k.checkNotStaffOrProxy(p, "请提名别的人")
+			ch.checkNotStaffOrProxy(p, "请提名别的人")
 		default:
-			k.checkUnchanged(p, h.standing[at], "这里只能增加人选")
+			ch.checkUnchanged(p, h.standing[at], "这里只能增加人选")
 		}
 	}
-	k.checkNominees(added)
+	ch.checkNominees(added)
 	if !second {
-		k.checkContests(exactly)
+		ch.checkContests(exactly)
 		return
 	}
-	k.checkDistinct()
-	k.warnOfFewCandidates(h)
-	next := h.last.nextContests(k.form)
+	ch.checkDistinct()
+	ch.warnOfFewCandidates(h)
+	next := h.last.nextContests(ch.form)
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return electing.HasName(c.Candidates, p.Name) }) {
-			k.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
+			ch.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
 				p.Name, electing.LawCommittee)
 		}
 	}
 }
 
 // warnOfFewCandidates warns of a second ballot with too few candidates. It is lawful: voters can write a name in.
-func (k *checker) warnOfFewCandidates(h *history) {
-	for _, c := range h.last.nextContests(k.form) {
+func (ch *checker) warnOfFewCandidates(h *history) {
+	for _, c := range h.last.nextContests(ch.form) {
 		if c.Short() {
-			k.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
-				c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination))
+			ch.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
+				c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination))
 		}
 	}
 }
 
 // checkBarredWinners blocks a list of void elections (Form.Barred) that adds a non-winner, drops a recorded name or has no current winner.
-func (k *checker) checkBarredWinners(h *history) {
+func (ch *checker) checkBarredWinners(h *history) {
 	elected, found := h.last.winners(), false
-	for _, name := range k.form.Barred {
+	for _, name := range ch.form.Barred {
 		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
 		case electing.HasName(elected, name):
 			found = true
-			k.warnOfQuotaSeat(h, "barred", name)
+			ch.warnOfQuotaSeat(h, "barred", name)
 		case electing.HasName(h.recorded.Barred, name):
 		case near >= 0:
-			k.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
+			ch.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return
 		default:
-			k.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, electing.LawCommittee, strings.Join(elected, "、"))
+			ch.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, electing.LawCommittee, strings.Join(elected, "、"))
 			return
 		}
 	}
 	for _, name := range h.recorded.Barred {
-		if !electing.HasName(k.form.Barred, name) {
-			k.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
+		if !electing.HasName(ch.form.Barred, name) {
+			ch.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
 		}
 	}
-	if !found && len(k.form.Barred) > 0 {
-		k.Block("election.barred", "barred", "请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」", strings.Join(elected, "、"))
+	if !found && len(ch.form.Barred) > 0 {
+		ch.Block("election.barred", "barred", "请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」", strings.Join(elected, "、"))
 	}
 }

@@ -37,112 +37,112 @@ type checker struct {
 
 // Check runs those checks of a stage that need only the form, not the case's history or plan of days. The empty stage is the filing.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
-	k := checker{form: f, stage: stage, figures: figures, today: today}
+	ch := checker{form: f, stage: stage, figures: figures, today: today}
 	if check := rulesByStage[stage].alone; check != nil {
-		check(&k)
+		check(&ch)
 	}
-	return k.Findings
+	return ch.Findings
 }
 
-func (k *checker) requireCommunityTermAndChooser() {
-	if k.form.Community == "" {
-		k.Block("form.required", "community", "请选择社区")
+func (ch *checker) requireCommunityTermAndChooser() {
+	if ch.form.Community == "" {
+		ch.Block("form.required", "community", "请选择社区")
 	}
-	if k.form.Term < 1 || k.form.Term > 99 {
-		k.Block("form.required", "term", "请填写本届是第几届")
+	if ch.form.Term < 1 || ch.form.Term > 99 {
+		ch.Block("form.required", "term", "请填写本届是第几届")
 	}
-	if k.form.Chooser != Assembly && k.form.Chooser != Representatives {
-		k.Block("form.required", "chooser", "请选择由谁推选选举委员会")
+	if ch.form.Chooser != Assembly && ch.form.Chooser != Representatives {
+		ch.Block("form.required", "chooser", "请选择由谁推选选举委员会")
 	}
 }
 
 // checkNames blocks a list with a blank or repeated name, or with fewer than least or more than most names. what is the list's label.
-func (k *checker) checkNames(field, what string, list []string, least, most int64) {
+func (ch *checker) checkNames(field, what string, list []string, least, most int64) {
 	for i, name := range list {
 		switch {
 		case strings.TrimSpace(name) == "":
-			k.Block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
+			ch.Block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
 		case electing.HasName(list[:i], name):
-			k.Block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
+			ch.Block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
 		}
 	}
 	if n := int64(len(list)); n < least || n > most {
-		k.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人%s", what, n, least, most, k.sources.Note(field+"_least", field+"_most"))
+		ch.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人%s", what, n, least, most, ch.sources.Note(field+"_least", field+"_most"))
 	}
 }
 
 // checkCommittee checks the members and reserves of the election committee, and the meeting that chose them.
-func (k *checker) checkCommittee() {
-	k.checkNames("organisers", "选举委员会", k.form.Organisers, k.figures["organisers_least"], k.figures["organisers_most"])
-	k.checkNames("reserves", "候补人员", k.form.Reserves, 0, 30)
-	for _, name := range k.form.Reserves {
-		if electing.HasName(k.form.Organisers, name) {
-			k.Block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
+func (ch *checker) checkCommittee() {
+	ch.checkNames("organisers", "选举委员会", ch.form.Organisers, ch.figures["organisers_least"], ch.figures["organisers_most"])
+	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
+	for _, name := range ch.form.Reserves {
+		if electing.HasName(ch.form.Organisers, name) {
+			ch.Block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
 		}
 	}
-	k.checkMeeting(Committee)
+	ch.checkMeeting(Committee)
 }
 
 // checkMethod checks the mode of election, the numbers of seats, and the meeting that adopted them.
-func (k *checker) checkMethod() {
-	if k.form.Mode.Label() == "" {
-		k.Block("form.required", "mode", "请选择选举方式（%s第十四条）", electing.LawCommittee)
+func (ch *checker) checkMethod() {
+	if ch.form.Mode.Label() == "" {
+		ch.Block("form.required", "mode", "请选择选举方式（%s第十四条）", electing.LawCommittee)
 	}
-	if k.form.Chairs != 1 {
-		k.Block("election.seats", "chairs", "主任应选 1 人（%s第八条）", electing.LawCommittee)
+	if ch.form.Chairs != 1 {
+		ch.Block("election.seats", "chairs", "主任应选 1 人（%s第八条）", electing.LawCommittee)
 	}
-	least, most := k.figures["committee_least"], k.figures["committee_most"]
-	all := k.form.Chairs + k.form.Vices + k.form.Members
-	if k.form.Vices < 0 || k.form.Members < 1 || all < least || all > most {
-		k.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, electing.LawCommittee)
+	least, most := ch.figures["committee_least"], ch.figures["committee_most"]
+	all := ch.form.Chairs + ch.form.Vices + ch.form.Members
+	if ch.form.Vices < 0 || ch.form.Members < 1 || all < least || all > most {
+		ch.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, electing.LawCommittee)
 	}
-	k.checkMeeting(Method)
+	ch.checkMeeting(Method)
 }
 
 // checkVoterCount blocks a number of voters outside 1 to 1,000,000. If representatives vote, it warns if another number of them is listed.
-func (k *checker) checkVoterCount() {
-	if k.form.Voters < 1 || k.form.Voters > maxVoters {
-		k.Block("election.voters", "voters", "请填写名单上的人数：%s", k.form.Mode.Label())
+func (ch *checker) checkVoterCount() {
+	if ch.form.Voters < 1 || ch.form.Voters > maxVoters {
+		ch.Block("election.voters", "voters", "请填写名单上的人数：%s", ch.form.Mode.Label())
 	}
-	if n := int64(len(k.form.Representatives)); k.form.Mode == rules.ResidentReps && n > 0 && n != k.form.Voters {
-		k.Warn("election.representatives", "voters", "由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", k.form.Voters, n)
+	if n := int64(len(ch.form.Representatives)); ch.form.Mode == rules.ResidentReps && n > 0 && n != ch.form.Voters {
+		ch.Warn("election.representatives", "voters", "由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", ch.form.Voters, n)
 	}
 }
 
 // checkNomination checks the nominees of the form. Too many are no error: a pre-selection follows.
-func (k *checker) checkNomination() {
-	k.checkNominees(k.form.People)
-	k.checkContests(anyMore)
+func (ch *checker) checkNomination() {
+	ch.checkNominees(ch.form.People)
+	ch.checkContests(anyMore)
 }
 
 // checkNominees checks each person's particulars, nominators, office and relative, and warns of nominated election committee members.
-func (k *checker) checkNominees(people []Person) {
+func (ch *checker) checkNominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
-			k.Block("form.required", "people", "请选择%s的性别", p.Name)
+			ch.Block("form.required", "people", "请选择%s的性别", p.Name)
 		}
 		switch {
-		case p.By == ByVoters && p.Signed < k.figures["nominators"]:
-			k.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, k.figures["nominators"], electing.LawCommittee)
+		case p.By == ByVoters && p.Signed < ch.figures["nominators"]:
+			ch.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, ch.figures["nominators"], electing.LawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
-			k.Block("form.required", "people", "请选择%s由谁提名", p.Name)
+			ch.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
-		if !k.form.hasSeatsFor(p.Office) {
-			k.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
+		if !ch.form.hasSeatsFor(p.Office) {
+			ch.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
-		k.checkAgainstSitting(p)
-		k.checkParticulars(p)
-		earlier := slices.ContainsFunc(k.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
-		if p.Relative != "" && k.form.declaredRelativeOf(p) == "" && !earlier && !electing.HasName(k.form.stillUnfit(), p.Relative) {
-			k.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
+		ch.checkAgainstSitting(p)
+		ch.checkParticulars(p)
+		earlier := slices.ContainsFunc(ch.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
+		if p.Relative != "" && ch.form.declaredRelativeOf(p) == "" && !earlier && !electing.HasName(ch.form.stillUnfit(), p.Relative) {
+			ch.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
 		}
 	}
-	k.warnOfNominatedOrganisers()
+	ch.warnOfNominatedOrganisers()
 }
 
-func (k *checker) checkFinalListAndVoterCount() {
-	k.checkVoterCount()
-	k.checkContests(exactly)
+func (ch *checker) checkFinalListAndVoterCount() {
+	ch.checkVoterCount()
+	ch.checkContests(exactly)
 }
 
 // margin says which numbers of candidates for an office a stage accepts.
@@ -155,24 +155,24 @@ const (
 )
 
 // checkDistinct blocks a person who is listed twice among the nominees.
-func (k *checker) checkDistinct() {
-	for i, p := range k.form.People {
-		at := slices.IndexFunc(k.form.People[:i], func(o Person) bool {
+func (ch *checker) checkDistinct() {
+	for i, p := range ch.form.People {
+		at := slices.IndexFunc(ch.form.People[:i], func(o Person) bool {
 			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
 		})
 		if at >= 0 {
-			k.Block(rules.CodeSheetNames, k.form.personField(i), "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, k.sources.Cite(provisionOneOffice))
+			ch.Block(rules.CodeSheetNames, ch.form.personField(i), "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, ch.sources.Cite(provisionOneOffice))
 		}
 	}
 }
 
 // checkContests blocks an unlawful list of candidates, such as one with duplicates, or too many or too few for an office. anyMore
 // tolerates too many, and anyFewer also too few. While nominations are open, too few only get a warning.
-func (k *checker) checkContests(allowed margin) {
-	k.checkDistinct()
-	e, err := k.form.Election(k.figures)
+func (ch *checker) checkContests(allowed margin) {
+	ch.checkDistinct()
+	e, err := ch.form.Election(ch.figures)
 	if err != nil {
-		k.Block("election.rule", "people", "%v", err)
+		ch.Block("election.rule", "people", "%v", err)
 		return
 	}
 	if allowed != exactly {
@@ -183,112 +183,112 @@ func (k *checker) checkContests(allowed margin) {
 		tooFew := f.Code == rules.CodeElection && f.Office != ""
 		key := marginFigure(f.Office)
 		if tooFew && slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
-			f.Text += "（" + k.sources.Cite(key) + "）" // too many
+			f.Text += "（" + ch.sources.Cite(key) + "）" // too many
 		}
 		switch {
 		case twice, tooFew && allowed == anyFewer:
-		case tooFew && k.past && len(k.form.People) > 0:
-			k.Warn(f.Code, "people", "%s。人数不够的须补充提名，过多的须预选", strings.TrimSuffix(f.Text, "。"))
-		case tooFew && k.nominating && len(k.form.People) > 0:
-			k.Warn(f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
+		case tooFew && ch.past && len(ch.form.People) > 0:
+			ch.Warn(f.Code, "people", "%s。人数不够的须补充提名，过多的须预选", strings.TrimSuffix(f.Text, "。"))
+		case tooFew && ch.nominating && len(ch.form.People) > 0:
+			ch.Warn(f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
 		default:
-			k.Block(f.Code, "people", "%s", f.Text)
+			ch.Block(f.Code, "people", "%s", f.Text)
 		}
 	}
 }
 
 // checkPollingPlaces checks the polling hours and stations, and that no candidate is on the staff.
-func (k *checker) checkPollingPlaces() {
-	k.checkHours()
-	if len(k.form.Stations) == 0 {
-		k.Block("form.required", "stations", "请至少填写一个投票站")
+func (ch *checker) checkPollingPlaces() {
+	ch.checkHours()
+	if len(ch.form.Stations) == 0 {
+		ch.Block("form.required", "stations", "请至少填写一个投票站")
 	}
 	var names []string
-	for _, s := range k.form.Stations {
+	for _, s := range ch.form.Stations {
 		if strings.TrimSpace(s.Name) == "" || electing.HasName(names, s.Name) {
-			k.Block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
+			ch.Block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
 		}
 		names = append(names, s.Name)
-		if s.Mobile < 0 || s.Mobile > k.form.Voters {
-			k.Block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.form.Voters)
+		if s.Mobile < 0 || s.Mobile > ch.form.Voters {
+			ch.Block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, ch.form.Voters)
 		}
 	}
-	for i, s := range k.form.Staff {
-		if k.form.isNominee(s.Name, s.No) {
-			k.Block("election.staff", rowField("staff", i), "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, k.sources.Cite(provisionStaff))
+	for i, s := range ch.form.Staff {
+		if ch.form.isNominee(s.Name, s.No) {
+			ch.Block("election.staff", rowField("staff", i), "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, ch.sources.Cite(provisionStaff))
 		}
 	}
-	if k.form.Mode == rules.ResidentReps && len(k.form.Stations) > 1 {
-		k.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
+	if ch.form.Mode == rules.ResidentReps && len(ch.form.Stations) > 1 {
+		ch.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
 	}
 }
 
 // checkProxies blocks incomplete or repeated proxies, and unlawful ones (art. 19), such as those to a candidate or too many to one agent.
-func (k *checker) checkProxies() {
-	if k.form.Mode == rules.ResidentReps && len(k.form.Proxies) > 0 {
-		k.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", electing.LawCommittee)
+func (ch *checker) checkProxies() {
+	if ch.form.Mode == rules.ResidentReps && len(ch.form.Proxies) > 0 {
+		ch.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", electing.LawCommittee)
 		return
 	}
-	most := int(k.figures["proxies_most"])
+	most := int(ch.figures["proxies_most"])
 	agents, voters := map[string]int{}, map[string]bool{}
-	for i, p := range k.form.Proxies {
+	for i, p := range ch.form.Proxies {
 		voter, agent := voterKey(p.Voter, p.VoterNo), voterKey(p.Agent, p.AgentNo)
 		switch {
 		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || voter == agent:
-			k.Block("election.proxy", rowField("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
+			ch.Block("election.proxy", rowField("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
 			continue
 		case voters[voter]:
-			k.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
+			ch.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
 		}
-		if k.form.isNominee(p.Agent, p.AgentNo) {
-			k.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, electing.LawCommittee)
+		if ch.form.isNominee(p.Agent, p.AgentNo) {
+			ch.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, electing.LawCommittee)
 		}
 		voters[voter] = true
 		agents[agent]++
 		if agents[agent] > most {
-			k.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, electing.LawCommittee)
+			ch.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, electing.LawCommittee)
 		}
 	}
-	for i, p := range k.form.Proxies {
+	for i, p := range ch.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			k.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
+			ch.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
 		}
 	}
 }
 
 // checkNextBallotDay checks the day and hours of a further ballot against the limits that run from the election day.
-func (k *checker) checkNextBallotDay() {
-	within := int(k.figures["second_ballot"])
-	last := k.form.Day.AddDays(within)
+func (ch *checker) checkNextBallotDay() {
+	within := int(ch.figures["second_ballot"])
+	last := ch.form.Day.AddDays(within)
 	// No new roll is made for this ballot. One that is overdue already must still be held, and soon.
-	limit := calendar.Later(k.form.Day.AddDays(int(k.figures["postponement"])), k.today.AddDays(within))
+	limit := calendar.Later(ch.form.Day.AddDays(int(ch.figures["postponement"])), ch.today.AddDays(within))
 	switch {
-	case k.form.Next.IsZero():
-		k.Block("form.required", "next", "请选择再次投票的日期")
-	case k.form.Next.Before(k.today):
-		k.Block("election.next", "next", "再次投票的日期不能早于今天")
-	case k.figures["postponement"] > 0 && k.form.Next.After(limit):
-		k.Block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s）：请尽早安排，不能晚于%s",
-			last.Seen(k.today.Start()), k.sources.Cite("second_ballot"), limit.Seen(k.today.Start()))
-	case k.form.Next.After(last):
-		k.Warn("election.next", "next", "另行选举最迟%s（%s）", last.Seen(k.today.Start()), k.sources.Cite("second_ballot"))
+	case ch.form.Next.IsZero():
+		ch.Block("form.required", "next", "请选择再次投票的日期")
+	case ch.form.Next.Before(ch.today):
+		ch.Block("election.next", "next", "再次投票的日期不能早于今天")
+	case ch.figures["postponement"] > 0 && ch.form.Next.After(limit):
+		ch.Block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s）：请尽早安排，不能晚于%s",
+			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"), limit.Seen(ch.today.Start()))
+	case ch.form.Next.After(last):
+		ch.Warn("election.next", "next", "另行选举最迟%s（%s）", last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"))
 	}
-	k.checkNextHours()
+	ch.checkNextHours()
 }
 
-func (k *checker) checkElectionDayInFuture() {
-	if !k.form.Day.After(k.today) {
-		k.Block("election.day", "day", "新的选举日须晚于今天")
+func (ch *checker) checkElectionDayInFuture() {
+	if !ch.form.Day.After(ch.today) {
+		ch.Block("election.day", "day", "新的选举日须晚于今天")
 	}
 }
 
 // maxBarred is the length of the list in the form. It grows with every ruling.
 const maxBarred = 60
 
-func (k *checker) checkBarredNames() {
-	k.checkNames("barred", "当选无效的人", k.form.Barred, 1, maxBarred)
+func (ch *checker) checkBarredNames() {
+	ch.checkNames("barred", "当选无效的人", ch.form.Barred, 1, maxBarred)
 }
 
-func (k *checker) checkSupervisorNames() {
-	k.checkNames("supervisors", "居务监督委员会", k.form.Supervisors, 1, 99)
+func (ch *checker) checkSupervisorNames() {
+	ch.checkNames("supervisors", "居务监督委员会", ch.form.Supervisors, 1, 99)
 }

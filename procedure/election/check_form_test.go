@@ -160,12 +160,12 @@ func TestAnOpenOrCorrectedNominationMayBeShortButNotEmptyOrNameless(t *testing.T
 		"nameless":   {renaming(0, ""), procedure.Block},
 		"four seats": {func(f *Form) { f.Members = 2 }, procedure.Block},
 	} {
-		for _, k := range []checker{{nominating: true}, {past: true}} {
-			k.form, k.figures = whole(t), figures
-			tc.change(&k.form)
-			k.checkContests(anyMore)
-			require.NotEmpty(t, k.Findings, name)
-			require.Equal(t, tc.want, k.Findings[0].Level, name)
+		for _, ch := range []checker{{nominating: true}, {past: true}} {
+			ch.form, ch.figures = whole(t), figures
+			tc.change(&ch.form)
+			ch.checkContests(anyMore)
+			require.NotEmpty(t, ch.Findings, name)
+			require.Equal(t, tc.want, ch.Findings[0].Level, name)
 		}
 	}
 }

@@ -153,9 +153,9 @@ func TestMoveDay_TheTermLimitsOnlyThePostponementOfARegularElection(t *testing.T
 		"a by-election":       {Form{Day: later, Partial: true}, 0},
 		"a repeated election": {Form{Day: later, Repeats: "RD-1"}, 0},
 	} {
-		k := checker{form: tc.form}
-		require.NoError(t, k.checkWithinTerm(t.Context(), c, nil))
-		assert.Len(t, k.Findings, tc.findings, name)
+		ch := checker{form: tc.form}
+		require.NoError(t, ch.checkWithinTerm(t.Context(), c, nil))
+		assert.Len(t, ch.Findings, tc.findings, name)
 	}
 }
 

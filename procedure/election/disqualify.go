@@ -28,37 +28,37 @@ var Disqualify = procedure.Stage{Name: "disqualify", Title: "取消候选人资�
 
 // disqualify records whom the street finds unfit and whom it restores. A winner's election becomes void. While no ballot is in use or
 // valid, reserves fill the list up.
-func (k *checker) disqualify(h *history) {
+func (ch *checker) disqualify(h *history) {
 	revocable := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return !p.isAmong(h.revocable) })
-	changed, rows := k.findChangedDecisions(h.standing, revocable)
-	failed := k.recordVetting(h, changed)
-	k.propose("checks", rows)
-	k.derive("checks", nil)
+	changed, rows := ch.findChangedDecisions(h.standing, revocable)
+	failed := ch.recordVetting(h, changed)
+	ch.propose("checks", rows)
+	ch.derive("checks", nil)
 	if len(changed) == 0 {
-		k.Block("election.check", "checks", "请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
+		ch.Block("election.check", "checks", "请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
 	}
 	for _, p := range changed {
 		if indexOfPerson(failed, p) >= 0 {
-			k.removeDisqualified(h, p)
+			ch.removeDisqualified(h, p)
 		} else if indexOfPerson(revocable, p) >= 0 {
-			k.restoreDisqualified(h, p)
+			ch.restoreDisqualified(h, p)
 		}
 	}
-	deriveList(k, "disqualified", k.form.Disqualified)
-	deriveList(k, "barred", k.form.Barred)
+	deriveList(ch, "disqualified", ch.form.Disqualified)
+	deriveList(ch, "barred", ch.form.Barred)
 	switch {
 	case len(failed) == 0 || h.isBallotOpen():
 	case !h.decided:
-		k.replaceDisqualified(h)
-	case !h.isRevisedBy(k.form) && h.leavesTooFew(k.form):
-		k.Warn("election.renomination", "checks", "再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
+		ch.replaceDisqualified(h)
+	case !h.isRevisedBy(ch.form) && h.leavesTooFew(ch.form):
+		ch.Warn("election.renomination", "checks", "再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
 	}
 }
 
 // findChangedDecisions returns the people whose verdict the form changes, and a row for everybody with the verdict in force. It leaves
-// only the changed rows in k.form.Checks, and those with an unknown name, which recordVetting refuses.
-func (k *checker) findChangedDecisions(standing, disqualified []Person) (changed []Person, rows []Decision) {
-	k.form.Checks = slices.Clone(k.form.Checks)
+// only the changed rows in ch.form.Checks, and those with an unknown name, which recordVetting refuses.
+func (ch *checker) findChangedDecisions(standing, disqualified []Person) (changed []Person, rows []Decision) {
+	ch.form.Checks = slices.Clone(ch.form.Checks)
 	for i, p := range slices.Concat(standing, disqualified) {
 		row := Decision{Name: p.Name, Office: p.Office, Result: fit}
 		if i >= len(standing) {
@@ -66,70 +66,70 @@ func (k *checker) findChangedDecisions(standing, disqualified []Person) (changed
 		}
 		rows = append(rows, row)
 		isOwn := func(d Decision) bool { return p.isAmong([]string{d.Name}) }
-		k.form.Checks = slices.DeleteFunc(k.form.Checks, func(d Decision) bool {
+		ch.form.Checks = slices.DeleteFunc(ch.form.Checks, func(d Decision) bool {
 			return isOwn(d) && cmp.Or(d.Result, row.Result) == row.Result && (d.Ground == "" || row.Result == unfit)
 		})
-		if slices.ContainsFunc(k.form.Checks, isOwn) {
+		if slices.ContainsFunc(ch.form.Checks, isOwn) {
 			changed = append(changed, p)
 		}
 	}
 	return changed, rows
 }
 
-// removeDisqualified takes p off k.form's list, voids the election of a winner, and warns of what follows.
-func (k *checker) removeDisqualified(h *history, p Person) {
-	k.form.Disqualified = union(k.form.Disqualified, p.Name)
-	k.form.People = slices.Clone(k.form.entered)
-	k.form.Normalize()
+// removeDisqualified takes p off ch.form's list, voids the election of a winner, and warns of what follows.
+func (ch *checker) removeDisqualified(h *history, p Person) {
+	ch.form.Disqualified = union(ch.form.Disqualified, p.Name)
+	ch.form.People = slices.Clone(ch.form.entered)
+	ch.form.Normalize()
 	then := "不再是候选人"
 	switch {
 	case electing.HasName(h.last.winners(), p.Name):
-		k.form.Barred = union(k.form.Barred, p.Name)
-		k.warnOfQuotaSeat(h, "checks", p.Name)
+		ch.form.Barred = union(ch.form.Barred, p.Name)
+		ch.warnOfQuotaSeat(h, "checks", p.Name)
 		then = "当选无效，名额另行选举，结果随即重新公布"
 	case h.isBallotOpen():
 		then = "选票不改，得票照记，不计入当选"
 	}
-	k.Warn("election.unfit", "checks", "%s取消资格以后，%s。公告不写情形和理由", p.Name, then)
+	ch.Warn("election.unfit", "checks", "%s取消资格以后，%s。公告不写情形和理由", p.Name, then)
 }
 
-// restoreDisqualified puts p back on k.form's list. If the office then has too many candidates, the last one to step in leaves again.
-func (k *checker) restoreDisqualified(h *history, p Person) {
-	k.form.Disqualified, k.form.Barred = except(k.form.Disqualified, []string{p.Name}), except(k.form.Barred, []string{p.Name})
-	people := k.form.entered
+// restoreDisqualified puts p back on ch.form's list. If the office then has too many candidates, the last one to step in leaves again.
+func (ch *checker) restoreDisqualified(h *history, p Person) {
+	ch.form.Disqualified, ch.form.Barred = except(ch.form.Disqualified, []string{p.Name}), except(ch.form.Barred, []string{p.Name})
+	people := ch.form.entered
 	if indexOfPerson(people, p) < 0 {
 		people = append(slices.Clone(people), p)
 	}
 	isSettled := h.HasEntered(Final.Name) && !h.IsUnfinished(Preselection.Name) // otherwise a pre-selection decides
-	wasCrowded := k.form.needsPreselection(k.figures)
-	k.setPeople(people)
-	others := slices.DeleteFunc(slices.Clone(k.form.People), func(o Person) bool { return o.Office != p.Office || o.Name == p.Name })
-	slices.SortStableFunc(others, k.form.compareRanks)
+	wasCrowded := ch.form.needsPreselection(ch.figures)
+	ch.setPeople(people)
+	others := slices.DeleteFunc(slices.Clone(ch.form.People), func(o Person) bool { return o.Office != p.Office || o.Name == p.Name })
+	slices.SortStableFunc(others, ch.form.compareRanks)
 	then := ""
-	if isSettled && !wasCrowded && k.form.needsPreselection(k.figures) {
+	if isSettled && !wasCrowded && ch.form.needsPreselection(ch.figures) {
 		out := others[len(others)-1]
-		k.filterPeople(func(o Person) bool { return o.Name != out.Name })
+		ch.filterPeople(func(o Person) bool { return o.Name != out.Name })
 		then = "，递补的" + out.Name + "不再是候选人"
 	}
-	k.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
+	ch.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
 }
 
 // replaceDisqualified promotes reserves. It warns of one who works at the poll or holds a proxy, and if too few candidates remain.
-func (k *checker) replaceDisqualified(h *history) {
-	k.promoteReserves(h)
-	for _, p := range k.form.People {
-		conflicts := checker{form: k.form, sources: k.sources}
+func (ch *checker) replaceDisqualified(h *history) {
+	ch.promoteReserves(h)
+	for _, p := range ch.form.People {
+		conflicts := checker{form: ch.form, sources: ch.sources}
 		if indexOfPerson(h.standing, p) < 0 {
 			conflicts.checkNotStaffOrProxy(p, "他是递补的候选人：请选举委员会更换工作人员或者受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
 		}
 		for _, found := range conflicts.Findings { // the street's decision does not wait for that
-			k.Doubt(found.Code, "", "%s", found.Message)
+			ch.Doubt(found.Code, "", "%s", found.Message)
 		}
 	}
-	if slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
-		k.Warn("election.renomination", "checks", "剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
+	if slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
+		ch.Warn("election.renomination", "checks", "剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
 	}
-	k.warnIfNoWoman(h)
+	ch.warnIfNoWoman(h)
 }
 
 // isBallotOpen reports whether people are voting, or their votes are being counted.
@@ -177,8 +177,8 @@ func (f Form) disqualificationBody(what string, s State) blocks.Body {
 }
 
 // warnOfDisqualified warns that a disqualified person does not become a candidate by being nominated again.
-func (k *checker) warnOfDisqualified(*history) {
-	if names := k.form.Disqualified; len(names) > 0 {
-		k.Warn("election.unfit", "people", "%s已经取消资格，写在名单里也不算候选人", strings.Join(names, "、"))
+func (ch *checker) warnOfDisqualified(*history) {
+	if names := ch.form.Disqualified; len(names) > 0 {
+		ch.Warn("election.unfit", "people", "%s已经取消资格，写在名单里也不算候选人", strings.Join(names, "、"))
 	}
 }

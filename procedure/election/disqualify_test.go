@@ -17,12 +17,12 @@ func TestAReserveWhoHoldsAProxyStepsInWithADoubt(t *testing.T) {
 		vetted = append(vetted, Person{Name: name, Office: rules.Chair, Sex: female})
 		ranking = append(ranking, PreVotes{Name: name, Office: rules.Chair, Votes: new(int64(30 - i))})
 	}
-	k := checker{stage: Disqualify.Name, form: Form{Chairs: 1, Proxies: []Proxy{{Voter: "丁", Agent: "丙"}}}}
-	k.form.Ranking, k.form.Disqualified = ranking, []string{"甲"}
-	k.setPeople(vetted[:2])
-	k.replaceDisqualified(&history{State: State{vetted: vetted, standing: vetted[:2]}})
-	require.Equal(t, "乙、丙", joinNames(k.form.People))
-	require.Contains(t, procedure.DescribeDoubts(k.Findings), "丙已经接受了委托")
+	ch := checker{stage: Disqualify.Name, form: Form{Chairs: 1, Proxies: []Proxy{{Voter: "丁", Agent: "丙"}}}}
+	ch.form.Ranking, ch.form.Disqualified = ranking, []string{"甲"}
+	ch.setPeople(vetted[:2])
+	ch.replaceDisqualified(&history{State: State{vetted: vetted, standing: vetted[:2]}})
+	require.Equal(t, "乙、丙", joinNames(ch.form.People))
+	require.Contains(t, procedure.DescribeDoubts(ch.Findings), "丙已经接受了委托")
 }
 
 func TestARestoredNomineeDisplacesNobodyIfThereIsRoomOrAPreselection(t *testing.T) {

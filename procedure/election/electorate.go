@@ -37,50 +37,50 @@ func (f *Form) mentions() (all []mention) {
 }
 
 // checkAgainstRoll compares the form's number of voters and its names with the voters' roll. It copies the roll's size and roll
-// numbers into k.form, and records namesakes. field names the list of people that the stage enters, or is empty.
-func (k *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
-	voters, err := rolls.VotersOn(ctx, k.number)
+// numbers into ch.form, and records namesakes. field names the list of people that the stage enters, or is empty.
+func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
+	voters, err := rolls.VotersOn(ctx, ch.number)
 	if err != nil {
 		return err
 	}
 	switch {
-	case k.stage == Final.Name:
-		k.checkRollSize(h, voters)
-	case k.stage != Roll.Name:
+	case ch.stage == Final.Name:
+		ch.checkRollSize(h, voters)
+	case ch.stage != Roll.Name:
 	case voters == 0:
-		k.Warn("election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
-	case k.form.Voters == 0:
-		k.propose("voters", voters)
-	case k.form.Voters != voters:
-		k.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, k.form.Voters)
+		ch.Warn("election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
+	case ch.form.Voters == 0:
+		ch.propose("voters", voters)
+	case ch.form.Voters != voters:
+		ch.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, ch.form.Voters)
 	}
-	if voters > 0 && k.stage != Roll.Name {
-		k.form.Voters = voters
+	if voters > 0 && ch.stage != Roll.Name {
+		ch.form.Voters = voters
 	}
 	if field == "" {
 		return nil
 	}
-	mentions := k.form.mentions()
+	mentions := ch.form.mentions()
 	lines := rollLinesFromMentions(mentions)
 	if voters > 0 {
 		names := slicex.Map(mentions, func(m mention) string { return m.name })
-		if lines, err = rolls.Namesakes(ctx, k.number, names); err != nil {
+		if lines, err = rolls.Namesakes(ctx, ch.number, names); err != nil {
 			return err
 		}
 		if field == "people" {
-			struck, err := rolls.StruckOff(ctx, k.number, names)
+			struck, err := rolls.StruckOff(ctx, ch.number, names)
 			if err != nil {
 				return err
 			}
-			mentions = k.reportStruckNominees(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
+			mentions = ch.reportStruckNominees(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
 		}
 	}
-	strangers := k.assignRollNumbers(mentions, electing.IndexRoll(lines), field, voters > 0)
+	strangers := ch.assignRollNumbers(mentions, electing.IndexRoll(lines), field, voters > 0)
 	if voters > 0 && len(strangers) > 0 {
-		k.reportNotOnRoll(field, strangers)
+		ch.reportNotOnRoll(field, strangers)
 	}
 	if field == "people" || field == "staff" {
-		k.noteNamesakes(electing.IndexRoll(lines))
+		ch.noteNamesakes(electing.IndexRoll(lines))
 	}
 	return nil
 }
@@ -99,7 +99,7 @@ func rollLinesFromMentions(mentions []mention) (lines []electing.RollLine) {
 
 // assignRollNumbers sets the roll number of each mention that matches one line. In the list named by field, it also blocks a wrong number,
 // asks for the number of a namesake, and returns those who are not on the roll. imported is false if roll was built from the form.
-func (k *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
+func (ch *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
 		lines := roll.Find(m.name, *m.no)
@@ -110,12 +110,12 @@ func (k *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex,
 			*m.no = lines[0].No
 		case m.field != field:
 		case *m.no != "":
-			k.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, describeLines("：", roll.Find(m.name, "")))
+			ch.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, describeLines("：", roll.Find(m.name, "")))
 		case len(lines) > 1 && field == "proxies": // the proxy would hold for all of them
-			k.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, describeLines("：", lines))
+			ch.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, describeLines("：", lines))
 		case len(lines) > 1:
-			k.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, describeLines("：", lines)) // with addresses, so it is not kept
-			k.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位", len(lines), m.name)
+			ch.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, describeLines("：", lines)) // with addresses, so it is not kept
+			ch.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位", len(lines), m.name)
 		default:
 			strangers = append(strangers, m)
 		}
@@ -139,20 +139,20 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 }
 
 // reportNotOnRoll warns of nominees or parties to a proxy who are not on the roll. In the mode AllVoters it blocks such a proxy instead.
-func (k *checker) reportNotOnRoll(field string, strangers []mention) {
+func (ch *checker) reportNotOnRoll(field string, strangers []mention) {
 	names := slicex.Map(strangers, func(m mention) string { return m.name })
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
 	case field == "people":
-		k.Warn("election.stranger", "people", "选民名单上没有%s，请核对", said)
+		ch.Warn("election.stranger", "people", "选民名单上没有%s，请核对", said)
 	case field != "proxies":
-	case k.form.Mode == rules.AllVoters:
+	case ch.form.Mode == rules.AllVoters:
 		for _, m := range strangers {
-			k.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, electing.LawCommittee)
+			ch.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, electing.LawCommittee)
 		}
 	default: // the roll has one of each household
-		k.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
+		ch.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
 	}
 }
 

@@ -18,22 +18,22 @@ func CheckHours(hours string) (found procedure.Findings) {
 	return found
 }
 
-func (k *checker) checkHours() { k.Findings = append(k.Findings, CheckHours(k.form.Hours)...) }
+func (ch *checker) checkHours() { ch.Findings = append(ch.Findings, CheckHours(ch.form.Hours)...) }
 
 // checkNextHours applies CheckHours to a further ballot. If that is today, it warns that the hours may still be the last ballot's.
-func (k *checker) checkNextHours() {
-	k.checkHours()
+func (ch *checker) checkNextHours() {
+	ch.checkHours()
 
 	switch {
-	case k.areNextHoursOver():
-		k.Warn("election.hours", "hours", "今天再次投票，“%.60s”却已经过去：请填写这一次的投票时间", k.form.Hours)
-	case k.form.Next == k.today:
-		k.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", k.form.Hours)
+	case ch.areNextHoursOver():
+		ch.Warn("election.hours", "hours", "今天再次投票，“%.60s”却已经过去：请填写这一次的投票时间", ch.form.Hours)
+	case ch.form.Next == ch.today:
+		ch.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", ch.form.Hours)
 	}
 }
 
 // areNextHoursOver reports whether a further ballot is set for today, with hours that have ended already.
-func (k *checker) areNextHoursOver() bool {
-	closes, isKnown := electing.ClosingTime(k.form.Hours, k.today)
-	return k.form.Next == k.today && isKnown && k.now.After(closes)
+func (ch *checker) areNextHoursOver() bool {
+	closes, isKnown := electing.ClosingTime(ch.form.Hours, ch.today)
+	return ch.form.Next == ch.today && isKnown && ch.now.After(closes)
 }

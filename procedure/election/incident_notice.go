@@ -44,9 +44,9 @@ func (h Heading) streetNotice(what, subject, text string) procedure.Posted {
 }
 
 func (h Heading) organisersNotice(what, subject, text string) procedure.Posted {
-	n := h.streetNotice(what, subject, text)
-	n.Signed = h.Community + "居民选举委员会"
-	return n
+	notice := h.streetNotice(what, subject, text)
+	notice.Signed = h.Community + "居民选举委员会"
+	return notice
 }
 
 // Decide returns the decision about polling stations that an answer to who.Stage makes, with its notice; it stores nothing.
@@ -149,14 +149,14 @@ func (k *incidentChecker) addedStationsText() (subject, text string) {
 }
 
 // NoticeBody returns the text appended to the notice of a station decision: its reason, and the polling places or how a box was sealed.
-func (p Polling) NoticeBody(n procedure.Posted, state electing.State) blocks.Body {
-	body := blocks.Pair("理由", state.LastOpinion(findIncidentStage(n.What)))
+func (p Polling) NoticeBody(notice procedure.Posted, state electing.State) blocks.Body {
+	body := blocks.Pair("理由", state.LastOpinion(findIncidentStage(notice.What)))
 	switch {
-	case n.What == AddStation.Name:
+	case notice.What == AddStation.Name:
 		body = blocks.Join(body, Places(p.Hours, p.Stations))
-	case n.What == SuspendPoll.Name:
+	case notice.What == SuspendPoll.Name:
 		body = blocks.Join(body, blocks.Pair("封存情况", p.Seal))
-	case n.What == Repoll.Name, n.What == PollRuling.Name && p.Outcome != electing.VoidBox:
+	case notice.What == Repoll.Name, notice.What == PollRuling.Name && p.Outcome != electing.VoidBox:
 		for _, s := range p.Stations {
 			if electing.HasName(p.Boxes, s.Name) && !p.EveryBox {
 				body = blocks.Join(body, blocks.Pair(s.Name, s.Place))

@@ -99,7 +99,7 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		{facts: with(func(f *Facts) { f.Decided = &Decided{Notice: procedure.Posted{What: "box"}} }), stage: VoidBox, answer: procedure.Abandon, want: ""},
 	} {
 		posted := tc.facts.announce(tc.stage.Name, tc.answer, procedure.NoticeInputs{})
-		got := slicex.Map(posted, func(n procedure.Posted) string { return n.What })
+		got := slicex.Map(posted, func(notice procedure.Posted) string { return notice.What })
 		assert.Equal(t, tc.want, strings.Join(got, " "), "%s %s", tc.stage.Name, tc.answer)
 	}
 	assert.Contains(t, whats(with(func(f *Facts) { f.Voided = true }), WriteInVetting.Name, procedure.Agree), NoticeBarred)

@@ -45,148 +45,148 @@ var LateLeave = newLeaveStage(procedure.Stage{Name: "late_leave", Title: "发票
 
 // recordLeavers checks and stores who has withdrawn or died; at EarlyLeave and LateLeave it adds them to "retired" too. At LateLeave
 // it then calls reinstate. At any other stage it calls promoteReserves, but only if no ballot has been valid yet.
-func (k *checker) recordLeavers(h *history) {
-	withdrew := except(k.form.Withdrawn, k.form.Died)
-	k.checkNames("deceased", "去世的候选人", k.form.Died, 0, 60)
-	if k.stage != Final.Name { // whose list may have been shortened
-		k.form.Died = union(h.recorded.Died, k.form.Died...)
+func (ch *checker) recordLeavers(h *history) {
+	withdrew := except(ch.form.Withdrawn, ch.form.Died)
+	ch.checkNames("deceased", "去世的候选人", ch.form.Died, 0, 60)
+	if ch.stage != Final.Name { // whose list may have been shortened
+		ch.form.Died = union(h.recorded.Died, ch.form.Died...)
 	}
-	if h.last != nil || k.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep a person off it
-		withdrew = except(union(h.withdrawn, withdrew...), k.form.Died)
+	if h.last != nil || ch.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep a person off it
+		withdrew = except(union(h.withdrawn, withdrew...), ch.form.Died)
 	}
-	if canRestoreAt(k.stage) { // only reinstated takes these off the lists
-		withdrew = union(withdrew, except(h.offList, k.form.Died)...)
+	if canRestoreAt(ch.stage) { // only reinstated takes these off the lists
+		withdrew = union(withdrew, except(h.offList, ch.form.Died)...)
 	}
-	k.setLeavers(withdrew)
-	fresh := except(k.form.Withdrawn, h.withdrawn)
-	if len(fresh) > 0 && (k.stage == EarlyLeave.Name || k.stage == LateLeave.Name) {
-		k.derive("retired", union(k.form.Retired, fresh...))
+	ch.setLeavers(withdrew)
+	fresh := except(ch.form.Withdrawn, h.withdrawn)
+	if len(fresh) > 0 && (ch.stage == EarlyLeave.Name || ch.stage == LateLeave.Name) {
+		ch.derive("retired", union(ch.form.Retired, fresh...))
 	}
-	if k.stage == LateLeave.Name {
-		k.reinstate(h)
+	if ch.stage == LateLeave.Name {
+		ch.reinstate(h)
 	} else if !h.decided {
-		k.promoteReserves(h)
+		ch.promoteReserves(h)
 	}
 }
 
 // recordLeaversInRenomination checks who leaves during a further nomination, adds them to the leavers, and promotes reserves.
-func (k *checker) recordLeaversInRenomination(h *history) {
-	k.checkNames("withdrawn", "退出或者去世的候选人", k.form.Withdrawn, 0, 60)
-	fresh := except(k.form.Withdrawn, h.withdrawn)
+func (ch *checker) recordLeaversInRenomination(h *history) {
+	ch.checkNames("withdrawn", "退出或者去世的候选人", ch.form.Withdrawn, 0, 60)
+	fresh := except(ch.form.Withdrawn, h.withdrawn)
 	unknown := Form{People: slices.Concat(h.standing, h.vetted)}.notStanding(fresh)
-	for _, c := range h.contestsBeforeWithdrawals(k.form) {
+	for _, c := range h.contestsBeforeWithdrawals(ch.form) {
 		unknown = except(unknown, c.Candidates)
 	}
 	for _, name := range fresh {
 		if electing.HasName(h.last.winners(), name) {
-			k.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」", name, LateLeave.Title)
+			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」", name, LateLeave.Title)
 		} else if electing.HasName(unknown, name) {
-			k.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
+			ch.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
 		}
 	}
-	k.form.Died = union(h.recorded.Died, k.form.Died...)
-	k.setLeavers(except(union(Form{People: h.standing}.notStanding(h.withdrawn), k.form.Withdrawn...), k.form.Died))
-	if len(fresh)+len(k.form.Reinstated) > 0 && !h.decided {
-		k.promoteReserves(h)
+	ch.form.Died = union(h.recorded.Died, ch.form.Died...)
+	ch.setLeavers(except(union(Form{People: h.standing}.notStanding(h.withdrawn), ch.form.Withdrawn...), ch.form.Died))
+	if len(fresh)+len(ch.form.Reinstated) > 0 && !h.decided {
+		ch.promoteReserves(h)
 	}
 }
 
-// setLeavers stores withdrew as the form's withdrawn and k.form.Died as its dead, and removes all these people from k.form.People.
-func (k *checker) setLeavers(withdrew []string) {
-	deriveList(k, "withdrawn", withdrew)
-	deriveList(k, "deceased", k.form.Died)
-	k.form.Withdrawn, k.form.People = withdrew, slices.Clone(k.form.entered)
-	k.form.Normalize()
+// setLeavers stores withdrew as the form's withdrawn and ch.form.Died as its dead, and removes all these people from ch.form.People.
+func (ch *checker) setLeavers(withdrew []string) {
+	deriveList(ch, "withdrawn", withdrew)
+	deriveList(ch, "deceased", ch.form.Died)
+	ch.form.Withdrawn, ch.form.People = withdrew, slices.Clone(ch.form.entered)
+	ch.form.Normalize()
 }
 
 // reserves returns the vetted nominees for an office who are not candidates and have not left, sorted by most pre-selection votes.
-func (k *checker) reserves(h *history, o rules.Office) []Person {
+func (ch *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
-		return p.Office != o || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(slices.Concat(k.form.Withdrawn, k.form.Disqualified, h.withdrawn))
+		return p.Office != o || indexOfPerson(ch.form.People, p) >= 0 || p.isAmong(slices.Concat(ch.form.Withdrawn, ch.form.Disqualified, h.withdrawn))
 	})
-	slices.SortStableFunc(next, k.form.compareRanks)
+	slices.SortStableFunc(next, ch.form.compareRanks)
 	return next
 }
 
 // promoteReserves adds reserves, by their pre-selection votes, to each office with too few candidates (四川 art. 23), if anybody has
 // left. It stops at a tie or at a reserve who was in no pre-selection: there the election committee has to choose.
-func (k *checker) promoteReserves(h *history) {
-	if len(k.form.Withdrawn)+len(k.form.Disqualified) == 0 {
+func (ch *checker) promoteReserves(h *history) {
+	if len(ch.form.Withdrawn)+len(ch.form.Disqualified) == 0 {
 		return
 	}
 	field, declining := "withdrawn", "也写进“退出的候选人”"
-	if k.stage == Disqualify.Name {
+	if ch.stage == Disqualify.Name {
 		field, declining = "checks", "由选举委员会办理「"+StandDown.Title+"」"
 	}
-	for _, c := range k.form.contests() {
-		next := k.reserves(h, c.Office)
+	for _, c := range ch.form.contests() {
+		next := ch.reserves(h, c.Office)
 		for missing := c.Seats + 1 - int64(len(c.Candidates)); missing > 0 && len(next) > 0; missing, next = missing-1, next[1:] {
-			votes, ranked := k.form.rankOf(next[0])
-			if !ranked || (int64(len(next)) > missing && k.form.compareRanks(next[0], next[missing]) == 0) {
+			votes, ranked := ch.form.rankOf(next[0])
+			if !ranked || (int64(len(next)) > missing && ch.form.compareRanks(next[0], next[missing]) == 0) {
 				break
 			}
-			k.setPeople(append(slices.Clone(k.form.entered), next[0]))
-			k.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。本人不愿递补的，%s", votes, c.Office.Label(), declining)
+			ch.setPeople(append(slices.Clone(ch.form.entered), next[0]))
+			ch.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。本人不愿递补的，%s", votes, c.Office.Label(), declining)
 		}
 	}
 }
 
 // checkBallotUnused blocks a change of the ballot paper once a station has been used or polling has closed, and in a tie-break.
 // Otherwise it warns the user to ask every station first.
-func (k *checker) checkBallotUnused(ctx context.Context, r Records, h *history) error {
-	poll, err := r.LastPoll(ctx, k.number)
-	closes, timed := electing.ClosingTime(k.form.Hours, poll.Day)
+func (ch *checker) checkBallotUnused(ctx context.Context, r Records, h *history) error {
+	poll, err := r.LastPoll(ctx, ch.number)
+	closes, timed := electing.ClosingTime(ch.form.Hours, poll.Day)
 	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
 	switch {
 	case slices.ContainsFunc(poll.Boxes, func(b electing.BallotBox) bool { return b.Used() || b.Latest != "" }):
-		k.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
+		ch.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
 	case h.last != nil && h.last.Result.Next == rules.NextRevote:
-		k.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
-	case timed && !k.now.Before(closes):
-		k.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, k.form.Hours, LateLeave.Title)
+		ch.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
+	case timed && !ch.now.Before(closes):
+		ch.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, ch.form.Hours, LateLeave.Title)
 	default:
-		k.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy, k.form.Hours, LateLeave.Title)
+		ch.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy, ch.form.Hours, LateLeave.Title)
 	}
 	return err
 }
 
 // checkLateLeavers requires that a LateLeave reinstates somebody or names new leavers, who must be candidates or winners.
-func (k *checker) checkLateLeavers(h *history) {
+func (ch *checker) checkLateLeavers(h *history) {
 	known := h.last.winners()
 	for _, p := range h.standing {
 		known = union(known, p.Name)
 	}
-	for _, c := range h.contestsBeforeWithdrawals(k.form) {
+	for _, c := range h.contestsBeforeWithdrawals(ch.form) {
 		known = union(known, c.Candidates...)
 	}
 	known = except(known, h.withdrawn)
-	fresh := except(k.form.Withdrawn, h.withdrawn)
-	if k.today.Before(k.form.Next) && h.called {
-		k.Warn("election.called_off", "withdrawn", "提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
+	fresh := except(ch.form.Withdrawn, h.withdrawn)
+	if ch.today.Before(ch.form.Next) && h.called {
+		ch.Warn("election.called_off", "withdrawn", "提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
 	}
 	if len(fresh) == 0 {
-		if len(k.form.Reinstated) == 0 {
-			k.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
+		if len(ch.form.Reinstated) == 0 {
+			ch.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
 		}
 		return
 	}
 	if unknown := except(fresh, known); len(unknown) > 0 {
-		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s", strings.Join(unknown, "、"), strings.Join(known, "、"))
+		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s", strings.Join(unknown, "、"), strings.Join(known, "、"))
 		return
 	}
 	seat := "由得票过线的下一位当选，没有的另行选举"
-	if k.figures["retired_votes"] == 1 {
+	if ch.figures["retired_votes"] == 1 {
 		seat = "名额另行选举"
 	}
 	if slices.ContainsFunc(fresh, h.last.isOnlyWomanInHigherOffice) {
-		k.Warn("election.woman", "withdrawn", "她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女", electing.LawCommittee)
+		ch.Warn("election.woman", "withdrawn", "她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女", electing.LawCommittee)
 	}
 	written := ""
-	if len(except(fresh, k.form.Died)) > 0 {
+	if len(except(fresh, ch.form.Died)) > 0 {
 		written = "退出须本人书面提出，请附上。"
 	}
-	k.Warn("election.retired", "withdrawn", "%s选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
-		written, strings.Join(fresh, "、"), seat, k.sources.Cite("retired_votes"))
+	ch.Warn("election.retired", "withdrawn", "%s选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
+		written, strings.Join(fresh, "、"), seat, ch.sources.Cite("retired_votes"))
 }
 
 // departureRows returns the rows of a notice that name who has just withdrawn, died or been reinstated.

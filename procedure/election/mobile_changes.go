@@ -45,8 +45,8 @@ func (i Shared) readStations(ctx context.Context, number string) ([]Station, err
 }
 
 // checkOnlyBoxesGrow blocks every change of the stations but further voters of a mobile box. A correction may change more.
-func (k *checker) checkOnlyBoxesGrow(h *history) {
-	if k.past {
+func (ch *checker) checkOnlyBoxesGrow(h *history) {
+	if ch.past {
 		return
 	}
 	before := h.recorded.AllStations(h.recorded.Stations)
@@ -54,40 +54,40 @@ func (k *checker) checkOnlyBoxesGrow(h *history) {
 		isSameKind := (was.Mobile > 0) == (is.Mobile > 0)
 		return isSameKind && was.Name == is.Name && was.Place == is.Place && was.Why == is.Why && slices.Equal(was.Groups, is.Groups)
 	}
-	if !slices.EqualFunc(before, k.form.Stations, isSameStation) {
-		k.Block(codeMobileVoter, "stations", "这里只给已有的流动票箱增加选民。要多设一个的，请办理「%s」；别的内容填错了的，请点「更正」", AddStation.Title)
+	if !slices.EqualFunc(before, ch.form.Stations, isSameStation) {
+		ch.Block(codeMobileVoter, "stations", "这里只给已有的流动票箱增加选民。要多设一个的，请办理「%s」；别的内容填错了的，请点「更正」", AddStation.Title)
 		return
 	}
-	for at, is := range k.form.Stations {
+	for at, is := range ch.form.Stations {
 		if is.Mobile < before[at].Mobile || len(except(before[at].Voters, is.Voters)) > 0 {
-			k.Block(codeMobileVoter, "stations", "%s原有的选民请保留：已经除名的不再计入人数，能到站的可以直接到投票站领票", is.Name)
+			ch.Block(codeMobileVoter, "stations", "%s原有的选民请保留：已经除名的不再计入人数，能到站的可以直接到投票站领票", is.Name)
 		}
-		if is.Mobile > k.form.Voters {
-			k.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, k.form.Voters)
+		if is.Mobile > ch.form.Voters {
+			ch.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, ch.form.Voters)
 		}
 	}
-	k.checkNumbersGrow(before)
+	ch.checkNumbersGrow(before)
 }
 
 // checkNumbersGrow holds that the number of a box counts its new voters. A box with more ballots than its number is dropped.
-func (k *checker) checkNumbersGrow(before []Station) {
+func (ch *checker) checkNumbersGrow(before []Station) {
 	isChanged := false
-	for at, is := range k.form.Stations {
+	for at, is := range ch.form.Stations {
 		was := before[at]
 		named := int64(len(except(is.Voters, was.Voters)))
 		isChanged = isChanged || named > 0 || is.Mobile != was.Mobile
 		if named == 0 || is.Mobile >= was.Mobile+named {
 			continue
 		}
-		report := k.Block
+		report := ch.Block
 		if is.Mobile > was.Mobile { // some of the names may be those of voters who were announced only by their number
-			report = k.Warn
+			report = ch.Warn
 		}
 		report(codeMobileVoter, "stations", "%s原来公布 %d 人，这次加选 %d 人。都是新增的，请把「流动投票登记人数」改为 %d",
 			is.Name, was.Mobile, named, was.Mobile+named)
 	}
 	if !isChanged {
-		k.Block(codeMobileVoter, "stations", "还没有增加选民。请在流动票箱那一行加选，或者改大人数")
+		ch.Block(codeMobileVoter, "stations", "还没有增加选民。请在流动票箱那一行加选，或者改大人数")
 	}
 }
 

@@ -38,10 +38,10 @@ func TestAddMobileVoters_OnlyLetsAPublishedBoxGrow(t *testing.T) {
 			t.Parallel()
 			var h history
 			h.recorded.Stations = published()
-			k := checker{form: Form{Voters: 100, Stations: published()}}
-			tc.change(k.form.Stations)
-			k.checkOnlyBoxesGrow(&h)
-			assertFindings(t, k.Findings, tc.want...)
+			ch := checker{form: Form{Voters: 100, Stations: published()}}
+			tc.change(ch.form.Stations)
+			ch.checkOnlyBoxesGrow(&h)
+			assertFindings(t, ch.Findings, tc.want...)
 		})
 	}
 }

@@ -14,58 +14,58 @@ import (
 const codeMobileVoter = "election.mobile_voter"
 
 // checkStationVoters checks who votes where: the residents' groups of the stations, and the voters of the mobile boxes.
-func (k *checker) checkStationVoters(ctx context.Context, r Records, h *history) error {
-	if err := k.checkMobileVoters(ctx, r, h); err != nil {
+func (ch *checker) checkStationVoters(ctx context.Context, r Records, h *history) error {
+	if err := ch.checkMobileVoters(ctx, r, h); err != nil {
 		return err
 	}
-	if err := k.checkMobileProxies(ctx, r, h); err != nil {
+	if err := ch.checkMobileProxies(ctx, r, h); err != nil {
 		return err
 	}
-	return k.checkStationGroups(ctx, r, h)
+	return ch.checkStationGroups(ctx, r, h)
 }
 
 // checkMobileVoters holds that each named voter of a mobile box is one person of an imported roll, and has one box.
-func (k *checker) checkMobileVoters(ctx context.Context, r Records, h *history) error {
+func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history) error {
 	var names []string
-	for _, s := range k.form.Stations {
+	for _, s := range ch.form.Stations {
 		names = append(names, s.Voters...)
 		unnamed := s.Mobile - int64(len(s.Voters))
-		if unnamed > 0 && len(s.Voters) > 0 && k.stage != AddMobileVoters.Name {
-			k.Warn(codeMobileVoter, "stations", "%s公布 %d 人，还有 %d 人没有选", s.Name, s.Mobile, unnamed)
+		if unnamed > 0 && len(s.Voters) > 0 && ch.stage != AddMobileVoters.Name {
+			ch.Warn(codeMobileVoter, "stations", "%s公布 %d 人，还有 %d 人没有选", s.Name, s.Mobile, unnamed)
 		}
 	}
 	if len(names) == 0 {
 		return nil
 	}
-	if !slices.ContainsFunc(k.form.Stations, func(s Station) bool { return s.Mobile == 0 }) {
-		k.Block(codeMobileVoter, "stations", "选了选民的是流动票箱。请至少留一个投票站给其他选民")
+	if !slices.ContainsFunc(ch.form.Stations, func(s Station) bool { return s.Mobile == 0 }) {
+		ch.Block(codeMobileVoter, "stations", "选了选民的是流动票箱。请至少留一个投票站给其他选民")
 	}
-	voters, err := r.VotersOn(ctx, k.number)
+	voters, err := r.VotersOn(ctx, ch.number)
 	if err != nil {
 		return err
 	}
-	lines, err := r.Namesakes(ctx, k.number, names)
+	lines, err := r.Namesakes(ctx, ch.number, names)
 	if err != nil {
 		return err
 	}
 	roll, seen := electing.IndexRoll(lines), map[string]bool{}
 	var kept []string // they stay in the form even if they have left the roll
-	if k.stage == AddMobileVoters.Name {
+	if ch.stage == AddMobileVoters.Name {
 		kept = slicex.FlatMap(h.recorded.Stations, func(s Station) []string { return s.Voters })
 	}
 	for _, name := range names {
 		key := identity.FoldName(name)
 		switch found := roll.Find(name, ""); {
 		case len(found) > 1 && !slices.Contains(kept, name):
-			k.Block(codeMobileVoter, "stations", "选民名单上有 %d 位%s，请在姓名后面用括号写明名单编号%s",
+			ch.Block(codeMobileVoter, "stations", "选民名单上有 %d 位%s，请在姓名后面用括号写明名单编号%s",
 				len(found), name, describeLines("：", found))
 		case len(found) == 1 && electing.Place{Voters: []string{name}}.Names(found[0]):
 			key = found[0].No
 		case voters > 0 && !slices.Contains(kept, name):
-			k.Block(codeMobileVoter, "stations", "选民名单上没有%s，不能在流动票箱投票", name)
+			ch.Block(codeMobileVoter, "stations", "选民名单上没有%s，不能在流动票箱投票", name)
 		}
 		if seen[key] {
-			k.Block(codeMobileVoter, "stations", "%s选了两次：一位选民只在一个流动票箱投票", name)
+			ch.Block(codeMobileVoter, "stations", "%s选了两次：一位选民只在一个流动票箱投票", name)
 		}
 		seen[key] = true
 	}
@@ -73,24 +73,24 @@ func (k *checker) checkMobileVoters(ctx context.Context, r Records, h *history) 
 }
 
 // checkMobileProxies refuses a voter who is named for a mobile box and has a proxy too, and so could get two ballots.
-func (k *checker) checkMobileProxies(ctx context.Context, r Records, _ *history) error {
-	places := PlacesOf(k.form.Stations)
-	if len(k.form.Proxies) == 0 || !slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
+func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history) error {
+	places := PlacesOf(ch.form.Stations)
+	if len(ch.form.Proxies) == 0 || !slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
 		return nil
 	}
-	lines, err := r.Namesakes(ctx, k.number, slicex.Map(k.form.Proxies, func(p Proxy) string { return p.Voter }))
+	lines, err := r.Namesakes(ctx, ch.number, slicex.Map(ch.form.Proxies, func(p Proxy) string { return p.Voter }))
 	roll := electing.IndexRoll(lines)
-	for i, p := range k.form.Proxies {
+	for i, p := range ch.form.Proxies {
 		voter := electing.RollLine{No: electing.RollNumber(p.VoterNo), Name: p.Voter}
 		if found := roll.Find(p.Voter, p.VoterNo); len(found) == 1 {
 			voter = found[0]
 		}
 		field := "stations"
-		if k.stage == Proxies.Name {
+		if ch.stage == Proxies.Name {
 			field = rowField("proxies", i)
 		}
 		if box := electing.MobileBoxOf(places, voter); box != "" {
-			k.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：一位选民只有一张选票，请只保留一种", p.Voter, box, p.Agent)
+			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：一位选民只有一张选票，请只保留一种", p.Voter, box, p.Agent)
 		}
 	}
 	return err

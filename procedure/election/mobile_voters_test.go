@@ -24,21 +24,21 @@ func (twoNamesakes) Mentioning(context.Context, string, ...procedure.Kind) ([]pr
 func TestAMobileVoterHasNoProxy(t *testing.T) {
 	t.Parallel()
 	for no, refusals := range map[string]int{"00001": 1, "00002": 0} {
-		k := checker{stage: Proxies.Name, form: Form{
+		ch := checker{stage: Proxies.Name, form: Form{
 			Stations: []Station{{Name: "东箱", Voters: []string{"甲（1组）"}}},
 			Proxies:  []Proxy{{Voter: "甲", VoterNo: no, Agent: "乙"}},
 		}}
-		require.NoError(t, rulesByStage[k.stage].consult(&k, t.Context(), twoNamesakes{}, nil))
-		require.Len(t, k.Findings, refusals, no)
+		require.NoError(t, rulesByStage[ch.stage].consult(&ch, t.Context(), twoNamesakes{}, nil))
+		require.Len(t, ch.Findings, refusals, no)
 	}
 }
 
 func TestAnEmptyOfficeIsWarnedOf(t *testing.T) {
 	t.Parallel()
 	for office, warnings := range map[Office]int{{}: 1, {OfficePhone: "0123-4567890"}: 0} {
-		k := checker{form: Form{Office: office}}
-		require.NoError(t, k.proposeOffice(t.Context(), twoNamesakes{}, nil))
-		require.Len(t, k.Findings, warnings)
+		ch := checker{form: Form{Office: office}}
+		require.NoError(t, ch.proposeOffice(t.Context(), twoNamesakes{}, nil))
+		require.Len(t, ch.Findings, warnings)
 	}
 }
 

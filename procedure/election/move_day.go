@@ -60,45 +60,45 @@ var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", S
 const maxSearchDays = 90
 
 // checkMovedDay blocks a new election day that shortens a legal period, and MoveDay after a count. It warns of notices to publish again.
-func (k *checker) checkMovedDay(h *history) error {
-	if h.voting && k.stage == MoveDay.Name {
-		k.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
+func (ch *checker) checkMovedDay(h *history) error {
+	if h.voting && ch.stage == MoveDay.Name {
+		ch.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
 		return nil
 	}
-	if !k.form.Day.After(k.today) { // Check has refused it
+	if !ch.form.Day.After(ch.today) { // Check has refused it
 		return nil
 	}
-	p, tooSoon, err := k.listShortenedPeriods(h, k.form.Day)
+	p, tooSoon, err := ch.listShortenedPeriods(h, ch.form.Day)
 	if err != nil {
 		return err
 	}
 	if len(tooSoon) > 0 {
-		return k.refuseDay(h, tooSoon)
+		return ch.refuseDay(h, tooSoon)
 	}
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
-		k.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）", k.figures["postponement"], k.sources.Cite("postponement"))
-	} else if k.form.Day.Before(p.draft.RollFor) {
-		k.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
+		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）", ch.figures["postponement"], ch.sources.Cite("postponement"))
+	} else if ch.form.Day.Before(p.draft.RollFor) {
+		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
 	}
 	if _, published := h.progress.draft.Chosen[Place.Name]; published {
-		k.Warn("election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
+		ch.Warn("election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
 	}
 	return nil
 }
 
 // listShortenedPeriods plans the election for day, and returns the progress and a sentence for each legal period that would be too short.
-func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
-	if p, err = h.progress.afterStage(reachedMilestone{stage: k.stage, on: k.today, electionDay: day}); err != nil {
+func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
+	if p, err = h.progress.afterStage(reachedMilestone{stage: ch.stage, on: ch.today, electionDay: day}); err != nil {
 		return p, nil, err
 	}
-	plan, err := p.plan(day, k.today)
+	plan, err := p.plan(day, ch.today)
 	for _, r := range p.draft.milestoneRules(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
 		isLegalPeriod := r.limit != "" && !r.usual
-		if !planned || h.isInherited(r.key) || !isLegalPeriod || !k.form.hasMilestone(r.key, h.figures) {
+		if !planned || h.isInherited(r.key) || !isLegalPeriod || !ch.form.hasMilestone(r.key, h.figures) {
 			continue
 		}
-		canBeMet := !calendar.Later(s.Day, k.today).After(s.Latest)
+		canBeMet := !calendar.Later(s.Day, ch.today).After(s.Latest)
 		wasMet := s.Chosen && !s.Day.After(s.Latest)
 		if canBeMet || wasMet {
 			continue
@@ -106,7 +106,7 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 		if p.draft.isWaived(s) && day.After(h.recorded.Day) { // a later day makes the waived period no shorter
 			continue
 		}
-		when := "最早是" + calendar.Later(s.Day, k.today).Long()
+		when := "最早是" + calendar.Later(s.Day, ch.today).Long()
 		if s.Chosen {
 			when = "是" + s.Day.Long()
 		}
@@ -116,11 +116,11 @@ func (k *checker) listShortenedPeriods(h *history, day calendar.Date) (p progres
 }
 
 // refuseDay blocks the form's election day for the reasons in why, and names the next lawful day within maxSearchDays.
-func (k *checker) refuseDay(h *history, why []string) error {
+func (ch *checker) refuseDay(h *history, why []string) error {
 	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
-		day := calendar.Later(k.form.Day, k.today).AddDays(n)
-		_, tooSoon, err := k.listShortenedPeriods(h, day)
+		day := calendar.Later(ch.form.Day, ch.today).AddDays(n)
+		_, tooSoon, err := ch.listShortenedPeriods(h, day)
 		if err != nil {
 			return err
 		}
@@ -128,7 +128,7 @@ func (k *checker) refuseDay(h *history, why []string) error {
 			found.Earliest, found.Message = day.String(), found.Message+"。选举日可以定在"+day.Long()
 		}
 	}
-	k.Findings = append(k.Findings, found)
+	ch.Findings = append(ch.Findings, found)
 	return nil
 }
 
@@ -153,26 +153,26 @@ func LastDayOf(stage procedure.Stage, day calendar.Date, figures map[string]int6
 
 // checkNewElectionLimit blocks a new election day or tie-break day that is more days after the last count than the figure "new_election"
 // allows (0: no limit). If no lawful day is left within that limit, it warns instead of blocking.
-func (k *checker) checkNewElectionLimit(h *history) {
-	days := k.figures["new_election"]
-	field, day := "day", k.form.Day
+func (ch *checker) checkNewElectionLimit(h *history) {
+	days := ch.figures["new_election"]
+	field, day := "day", ch.form.Day
 	switch {
 	case days == 0 || h.last == nil:
 		return
-	case k.stage == Arrange.Name || k.stage == MoveNext.Name:
+	case ch.stage == Arrange.Name || ch.stage == MoveNext.Name:
 		if h.last.Result.Next != rules.NextRevote {
 			return
 		}
-		field, day = "next", k.form.Next
+		field, day = "next", ch.form.Next
 	}
 	last := calendar.DateOf(h.LastCount().At).AddDays(int(days))
 	if !day.After(last) {
 		return
 	}
-	report := k.Warn
-	_, tooSoon, err := k.listShortenedPeriods(h, last)
-	if last.After(k.today) && (field == "next" || (err == nil && len(tooSoon) == 0)) {
-		report = k.Block
+	report := ch.Warn
+	_, tooSoon, err := ch.listShortenedPeriods(h, last)
+	if last.After(ch.today) && (field == "next" || (err == nil && len(tooSoon) == 0)) {
+		report = ch.Block
 	}
-	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), k.sources.Cite("new_election"))
+	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), ch.sources.Cite("new_election"))
 }

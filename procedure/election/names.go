@@ -31,30 +31,30 @@ var duties = []struct {
 	label string
 }{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
 
-// writeNotice decodes the form raw, folds the events before, and returns the names, reasons or results to append to the notice n.
-func (i Shared) writeNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
+// writeNotice decodes the form raw, folds the events before, and returns the names, reasons or results to append to the notice.
+func (i Shared) writeNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return procedure.Content{}, err
 	}
 	s, err := Fold(before)
-	notes := blocks.Join(f.officeRows(n.What), blocks.Text(s.replacementNote(n)), blocks.Text(f.postingNote(n, s, before)))
-	return procedure.Content{Body: blocks.Join(f.noticeBody(n, s), notes)}, err
+	notes := blocks.Join(f.officeRows(notice.What), blocks.Text(s.replacementNote(notice)), blocks.Text(f.postingNote(notice, s, before)))
+	return procedure.Content{Body: blocks.Join(f.noticeBody(notice, s), notes)}, err
 }
 
 // replacedNotices are the notices that state something in full, so that a later one takes the place of an earlier one.
 var replacedNotices = []string{NoticePlace, NoticeStaff, NoticeMobile, NoticeWriters, NoticeProxies, NoticeNewDay}
 
-// replacementNote returns the sentence that the notice n replaces an earlier one of its kind, or "".
-func (s State) replacementNote(n procedure.Posted) string {
-	if !slices.Contains(replacedNotices, n.What) || !slices.Contains(s.published, n.What) {
+// replacementNote returns the sentence that the notice replaces an earlier one of its kind, or "".
+func (s State) replacementNote(notice procedure.Posted) string {
+	if !slices.Contains(replacedNotices, notice.What) || !slices.Contains(s.published, notice.What) {
 		return ""
 	}
 	return "本公告代替此前的同名公告，以本公告为准。"
 }
 
-// postingNote returns the sentence that the notice n was posted on paper on an earlier day, or "". s is folded from the events before n.
-func (f Form) postingNote(n procedure.Posted, s State, before []procedure.Event) string {
+// postingNote returns the sentence that the notice was posted on paper on an earlier day, or "". s is folded from the events before notice.
+func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.Event) string {
 	if len(s.Answers) == 0 {
 		return ""
 	}
@@ -62,7 +62,7 @@ func (f Form) postingNote(n procedure.Posted, s State, before []procedure.Event)
 	facts := Facts{Partial: f.Partial, Version: f.Version, Proxies: len(f.Proxies)}
 	stages := facts.stagesPublishedBy(last.Stage, last.Answer)
 	followsAnswer := slices.ContainsFunc(facts.noticeTemplates(), func(t noticeTemplate) bool {
-		return t.What == n.What && (slices.Contains(stages, t.After) || (t.After == Registered && last.Stage == Roll.Name))
+		return t.What == notice.What && (slices.Contains(stages, t.After) || (t.After == Registered && last.Stage == Roll.Name))
 	})
 	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected })
 	if last.Happened == nil || !followsAnswer || followsCorrection {
@@ -72,11 +72,11 @@ func (f Form) postingNote(n procedure.Posted, s State, before []procedure.Event)
 }
 
 // noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if the notice has none.
-func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
-	if IsIncident(n.What) {
-		return f.Polling().NoticeBody(n, s.State)
+func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
+	if IsIncident(notice.What) {
+		return f.Polling().NoticeBody(notice, s.State)
 	}
-	switch n.What {
+	switch notice.What {
 	case NoticeAudit:
 		return blocks.Text(s.LastOpinion(Audit))
 	case NoticeMeeting:
@@ -94,9 +94,9 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case NoticeOrganisers:
 		return f.changedOrganiserRows(s)
 	case NoticeDisqualified, NoticeDisqualifiedLate:
-		return f.disqualificationBody(n.What, s)
+		return f.disqualificationBody(notice.What, s)
 	case electing.NoticeReopened, electing.NoticeSetAside:
-		return ReopeningBody(n.What, s.State)
+		return ReopeningBody(notice.What, s.State)
 	case NoticeCommittee:
 		return blocks.Names(f.Organisers)
 	case NoticeDelegates:
@@ -115,11 +115,11 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case NoticeNewDay:
 		return blocks.Join(s.moveReason(), f.openSeatsBody(s.last))
 	case NoticeRenominated:
-		return blocks.Join(f.restoredAndLeftRows(s.changes), f.nextBallotRows(n.What, s.last))
+		return blocks.Join(f.restoredAndLeftRows(s.changes), f.nextBallotRows(notice.What, s.last))
 	case NoticeAgain:
 		return f.furtherBallotBody(s)
 	case NoticeStoodDown, NoticeReprinted:
-		return f.changedBallotBody(n.What, s)
+		return f.changedBallotBody(notice.What, s)
 	case NoticeRetired:
 		return blocks.Join(f.departureRows(s.changes), blocks.Text(f.cancellationText(s.changes)))
 	case NoticePlace:

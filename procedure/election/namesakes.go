@@ -9,20 +9,20 @@ import (
 )
 
 // noteNamesakes adds to the stored field "namesakes" the nominees and staff who gave a roll number and share their name with a voter.
-func (k *checker) noteNamesakes(roll electing.RollIndex) {
-	all := k.form.Namesakes
-	for _, p := range k.form.People {
+func (ch *checker) noteNamesakes(roll electing.RollIndex) {
+	all := ch.form.Namesakes
+	for _, p := range ch.form.People {
 		if p.No != "" && len(roll.Find(p.typedName(), "")) > 1 {
 			all = union(all, p.numberedName())
 		}
 	}
-	for _, s := range k.form.Staff {
+	for _, s := range ch.form.Staff {
 		if s.No != "" && len(roll.Find(s.Name, "")) > 1 {
 			all = union(all, electing.WithRollNumber(s.Name, s.No))
 		}
 	}
 	if len(all) > 0 {
-		k.derive("namesakes", all)
+		ch.derive("namesakes", all)
 	}
 }
 

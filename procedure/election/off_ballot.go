@@ -13,46 +13,46 @@ func (f Form) retiredOrDead() []string { return union(f.Retired, f.Died...) }
 
 // restoreReserveOrWriteIn cancels the recorded withdrawal or death of a reserve or a write-in, in the form and in h. A restored
 // reserve replaces a candidate who was promoted with fewer votes.
-func (k *checker) restoreReserveOrWriteIn(h *history, name string) {
+func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 	names := []string{name}
 	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
-	k.form.Died, k.form.Retired = except(k.form.Died, names), except(k.form.Retired, names)
-	deriveList(k, "retired", k.form.Retired)
-	k.setLeavers(except(k.form.Withdrawn, union(k.form.Died, name)))
+	ch.form.Died, ch.form.Retired = except(ch.form.Died, names), except(ch.form.Retired, names)
+	deriveList(ch, "retired", ch.form.Retired)
+	ch.setLeavers(except(ch.form.Withdrawn, union(ch.form.Died, name)))
 	then := "可以按得票成为候选人"
 	at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.isAmong(names) })
-	if at >= 0 && !h.decided && indexOfPerson(k.form.People, h.vetted[at]) < 0 {
+	if at >= 0 && !h.decided && indexOfPerson(ch.form.People, h.vetted[at]) < 0 {
 		reserve := h.vetted[at]
-		behind := slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
-			_, ranked := k.form.rankOf(p)
-			return !ranked || p.Office != reserve.Office || k.form.compareRanks(reserve, p) >= 0
+		behind := slices.DeleteFunc(slices.Clone(ch.form.People), func(p Person) bool {
+			_, ranked := ch.form.rankOf(p)
+			return !ranked || p.Office != reserve.Office || ch.form.compareRanks(reserve, p) >= 0
 		})
-		if _, ranked := k.form.rankOf(reserve); ranked && len(behind) > 0 {
-			out := slices.MaxFunc(behind, k.form.compareRanks)
+		if _, ranked := ch.form.rankOf(reserve); ranked && len(behind) > 0 {
+			out := slices.MaxFunc(behind, ch.form.compareRanks)
 			isOut := func(p Person) bool { return p.matches(out.typedName(), out.No) }
-			k.filterPeople(func(p Person) bool { return !isOut(p) })
-			k.setPeople(append(slices.Clone(k.form.entered), reserve))
+			ch.filterPeople(func(p Person) bool { return !isOut(p) })
+			ch.setPeople(append(slices.Clone(ch.form.entered), reserve))
 			h.standing = append(slices.DeleteFunc(slices.Clone(h.standing), isOut), reserve)
 			then = "由他递补，得票较少的" + out.Name + "不再是候选人"
 		}
 	}
-	k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
+	ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
 }
 
-// correctDeaths cancels deaths that the void election recorded by mistake: it removes the reinstated from k.form.Deceased and
-// k.form.Reinstated. It blocks such a person who is not in k.form.People and, at Nomination, a reinstated name with no such death.
-func (k *checker) correctDeaths(h *history) {
-	k.derive("reinstated", nil)
-	others := except(k.form.Reinstated, h.diedBefore)
-	for _, name := range except(k.form.Reinstated, others) {
-		if len(k.form.notStanding([]string{name})) > 0 {
-			k.Block("election.reinstated", "people", "撤销%s的去世登记，须同时把他加进名单", name)
+// correctDeaths cancels deaths that the void election recorded by mistake: it removes the reinstated from ch.form.Deceased and
+// ch.form.Reinstated. It blocks such a person who is not in ch.form.People and, at Nomination, a reinstated name with no such death.
+func (ch *checker) correctDeaths(h *history) {
+	ch.derive("reinstated", nil)
+	others := except(ch.form.Reinstated, h.diedBefore)
+	for _, name := range except(ch.form.Reinstated, others) {
+		if len(ch.form.notStanding([]string{name})) > 0 {
+			ch.Block("election.reinstated", "people", "撤销%s的去世登记，须同时把他加进名单", name)
 		}
-		k.form.Deceased = except(k.form.Deceased, []string{name})
-		k.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查", name)
+		ch.form.Deceased = except(ch.form.Deceased, []string{name})
+		ch.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查", name)
 	}
-	k.form.Reinstated = others
-	if k.stage == Nomination.Name && len(others) > 0 {
-		k.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销", strings.Join(others, "、"))
+	ch.form.Reinstated = others
+	if ch.stage == Nomination.Name && len(others) > 0 {
+		ch.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销", strings.Join(others, "、"))
 	}
 }

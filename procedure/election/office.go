@@ -36,16 +36,16 @@ func (f Form) officeRows(what string) (rows blocks.Body) {
 }
 
 // proposeOffice warns of a form without an office, and proposes that of the community's latest election that has one.
-func (k *checker) proposeOffice(ctx context.Context, r Records, _ *history) error {
-	if k.form.Office != (Office{}) || k.past {
+func (ch *checker) proposeOffice(ctx context.Context, r Records, _ *history) error {
+	if ch.form.Office != (Office{}) || ch.past {
 		return nil
 	}
-	k.Warn("election.office", "office_address", "没有填写办公地点和电话：公告上不会写居民到哪里登记、提名和申诉")
-	earlier, err := r.Mentioning(ctx, k.form.Community, Kind)
+	ch.Warn("election.office", "office_address", "没有填写办公地点和电话：公告上不会写居民到哪里登记、提名和申诉")
+	earlier, err := r.Mentioning(ctx, ch.form.Community, Kind)
 	for _, filed := range slices.Backward(earlier) {
-		if f := readForm(filed.Form); f.Community == k.form.Community && f.Office != (Office{}) {
-			k.propose("office_address", f.OfficeAddress)
-			k.propose("office_phone", f.OfficePhone)
+		if f := readForm(filed.Form); f.Community == ch.form.Community && f.Office != (Office{}) {
+			ch.propose("office_address", f.OfficeAddress)
+			ch.propose("office_phone", f.OfficePhone)
 			break
 		}
 	}

@@ -46,14 +46,14 @@ func (f Form) sittingOrganisers() []string {
 func (s State) withAllNominees(f Form) Form { return f.withPeople(slices.Concat(f.People, s.vetted)) }
 
 // warnOfNominatedOrganisers says for each nominated member of the election committee who succeeds, or how to record a successor.
-func (k *checker) warnOfNominatedOrganisers() {
-	next := k.form.organiserSuccessors()
-	for i, name := range k.form.nominatedOrganisers() {
+func (ch *checker) warnOfNominatedOrganisers() {
+	next := ch.form.organiserSuccessors()
+	for i, name := range ch.form.nominatedOrganisers() {
 		follows := "没有候补人员，另行推选以后在办件的「更多」里办理「" + ChangeOrganisers.Title + "」"
 		if i < len(next) {
 			follows = "由" + next[i] + "递补"
 		}
-		k.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, electing.LawCommittee)
+		ch.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, electing.LawCommittee)
 	}
 }
 
@@ -68,37 +68,37 @@ func (s State) describeTooFewOrganisers(f Form, least int64) string {
 
 // checkEnoughOrganisers blocks the final list while the election committee is below its minimum size. In the first version it only
 // raises a doubt, because its clients may have had a successor chosen on paper.
-func (k *checker) checkEnoughOrganisers(h *history) {
-	if tooFew := h.describeTooFewOrganisers(k.form, k.figures["organisers_least"]); tooFew != "" && !k.past {
-		k.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", tooFew, electing.LawCommittee, ChangeOrganisers.Title)
+func (ch *checker) checkEnoughOrganisers(h *history) {
+	if tooFew := h.describeTooFewOrganisers(ch.form, ch.figures["organisers_least"]); tooFew != "" && !ch.past {
+		ch.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", tooFew, electing.LawCommittee, ChangeOrganisers.Title)
 	}
 }
 
 // changeOrganisers stores the election committee as it sits from now on: without nominees, with their successors, and filled up from the
 // reserves to its former size.
-func (k *checker) changeOrganisers(h *history) {
-	f, before := h.withAllNominees(k.form), h.withAllNominees(h.recorded)
+func (ch *checker) changeOrganisers(h *history) {
+	f, before := h.withAllNominees(ch.form), h.withAllNominees(h.recorded)
 	for _, name := range except(f.nominatedOrganisers(), before.Organisers) {
 		if len(before.Organisers) > 0 {
-			k.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）", name, electing.LawCommittee)
+			ch.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）", name, electing.LawCommittee)
 		}
 	}
-	k.checkNames("organisers", "选举委员会", f.Organisers, 0, 30)
+	ch.checkNames("organisers", "选举委员会", f.Organisers, 0, 30)
 	members := except(f.Organisers, f.nominatedOrganisers())
 	for _, name := range f.freeReserves() {
 		if electing.HasName(before.organiserSuccessors(), name) || len(members) < len(before.Organisers) {
 			members = union(members, name)
 		}
 	}
-	k.form.Organisers, k.form.Reserves = members, except(f.freeReserves(), members)
-	k.derive("organisers", members)
-	deriveList(k, "reserves", k.form.Reserves)
-	k.checkNames("reserves", "候补人员", k.form.Reserves, 0, 30)
-	if n := int64(len(members)); n < k.figures["organisers_least"] || n > k.figures["organisers_most"] {
-		k.Block("election.count", "organisers", "除去接受提名的，加上递补的，选举委员会有 %d 人：应为 %d 至 %d 人", n, k.figures["organisers_least"], k.figures["organisers_most"])
+	ch.form.Organisers, ch.form.Reserves = members, except(f.freeReserves(), members)
+	ch.derive("organisers", members)
+	deriveList(ch, "reserves", ch.form.Reserves)
+	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
+	if n := int64(len(members)); n < ch.figures["organisers_least"] || n > ch.figures["organisers_most"] {
+		ch.Block("election.count", "organisers", "除去接受提名的，加上递补的，选举委员会有 %d 人：应为 %d 至 %d 人", n, ch.figures["organisers_least"], ch.figures["organisers_most"])
 	}
 	if len(members) > 0 && len(before.Organisers) > 0 && members[0] != before.Organisers[0] {
-		k.Warn("election.organiser", "organisers", "第一位的%s是主任：请管理员给他建账号，岗位选「选举委员会主任」", members[0])
+		ch.Warn("election.organiser", "organisers", "第一位的%s是主任：请管理员给他建账号，岗位选「选举委员会主任」", members[0])
 	}
 }
 

@@ -13,9 +13,9 @@ func TestThreeOrganisersAreEnoughAfterANomination(t *testing.T) {
 		isCorrection bool
 		findings     int
 	}{{"主甲 子 丑 寅", false, 0}, {"主甲 子 丑", false, 1}, {"主甲 子 丑", true, 0}} {
-		k := checker{form: Form{Organisers: list(tc.organisers), People: people(usual)}, figures: pack(t).Values(), past: tc.isCorrection}
-		k.checkEnoughOrganisers(&history{})
-		assert.Len(t, k.Findings, tc.findings, "%+v", tc)
+		ch := checker{form: Form{Organisers: list(tc.organisers), People: people(usual)}, figures: pack(t).Values(), past: tc.isCorrection}
+		ch.checkEnoughOrganisers(&history{})
+		assert.Len(t, ch.Findings, tc.findings, "%+v", tc)
 	}
 }
 

@@ -1,16 +1,16 @@
 package election
 
 // listOutdated returns the fields that are to announce a ballot, and hold a time that has passed.
-func (k *checker) listOutdated() []string {
-	f := k.form
-	setsNextBallot := k.stage == Arrange.Name || k.stage == MoveNext.Name
+func (ch *checker) listOutdated() []string {
+	f := ch.form
+	setsNextBallot := ch.stage == Arrange.Name || ch.stage == MoveNext.Name
 
 	switch {
-	case k.stage == NewDay.Name && !f.Day.After(k.today):
+	case ch.stage == NewDay.Name && !f.Day.After(ch.today):
 		return []string{"day"}
-	case k.stage == Arrange.Name && !f.Next.IsZero() && f.Next.Before(k.today):
+	case ch.stage == Arrange.Name && !f.Next.IsZero() && f.Next.Before(ch.today):
 		return []string{"next"}
-	case setsNextBallot && k.areNextHoursOver():
+	case setsNextBallot && ch.areNextHoursOver():
 		return []string{"hours"}
 	}
 	return nil

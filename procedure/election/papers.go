@@ -40,9 +40,9 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
 	switch stage {
 	case CorrectRoll.Name:
-		n := f.Heading().organisersNotice(NoticeRollChanged, "选民名单补充更正公告", fmt.Sprintf("经核实，选民名单有更正，更正后共 %d 人。", f.Voters))
-		n.Local = true
-		return n, true
+		notice := f.Heading().organisersNotice(NoticeRollChanged, "选民名单补充更正公告", fmt.Sprintf("经核实，选民名单有更正，更正后共 %d 人。", f.Voters))
+		notice.Local = true
+		return notice, true
 	case AddMobileVoters.Name:
 		return f.mobileSupplement(), true
 	case ChangeOrganisers.Name:
@@ -53,31 +53,31 @@ func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
 	return procedure.Posted{}, false
 }
 
-// redraftNotice returns the published notice n as it reads with these facts. If they do not call for it, its text withdraws it.
-func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
-	if n.What == NoticeMobileAdded {
+// redraftNotice returns the published notice as it reads with these facts. If they do not call for it, its text withdraws it.
+func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
+	if notice.What == NoticeMobileAdded {
 		return f.mobileSupplement()
 	}
-	if n.What == NoticeRollChanged {
+	if notice.What == NoticeRollChanged {
 		drafted, _ := f.AmendmentNotice(CorrectRoll.Name)
 		return drafted
 	}
 	set := f.noticeTemplates()
-	i := slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == n.What })
+	i := slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == notice.What })
 	if i < 0 { // a decision, which quotes only the title
-		if n.Subject != "" {
-			n.Title = f.Title + "：" + n.Subject
+		if notice.Subject != "" {
+			notice.Title = f.Title + "：" + notice.Subject
 		}
-		return n
+		return notice
 	}
-	if n.What == NoticeDay && f.Repeat != nil {
+	if notice.What == NoticeDay && f.Repeat != nil {
 		return f.RepeatNotice()
 	}
 	var counted procedure.Counted // the figures of a result stay as published
-	isRecorded := json.Unmarshal(n.Facts, &counted) == nil
-	drafted := f.NoticeAfterCount(n.What, counted)
-	if n.What == NoticeResult && !isRecorded {
-		drafted.Text, drafted.Facts = f.redraftFormerResult(n.Text), nil
+	isRecorded := json.Unmarshal(notice.Facts, &counted) == nil
+	drafted := f.NoticeAfterCount(notice.What, counted)
+	if notice.What == NoticeResult && !isRecorded {
+		drafted.Text, drafted.Facts = f.redraftFormerResult(notice.Text), nil
 	}
 	if holds := noticeConditions[set[i].If].holds; holds != nil && !holds(f) {
 		drafted.Text = "本公告不再适用。"

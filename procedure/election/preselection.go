@@ -73,13 +73,13 @@ func (f Form) sortByPreselection(names []string) []string {
 }
 
 // applyPreselection checks a pre-selection's count, stores the ranking, and removes the nominees who do not advance. A form may
-// instead list the remaining nominees without votes. It sets k.unsettled if the votes are refused.
-func (k *checker) applyPreselection(h *history) {
-	f := k.form
+// instead list the remaining nominees without votes. It sets ch.unsettled if the votes are refused.
+func (ch *checker) applyPreselection(h *history) {
+	f := ch.form
 	f.People, f.Ranking = h.standing, nil
-	crowded := f.preselectionContests(k.figures) // a ballot may name as many as go on
-	if k.past && len(f.PreVotes) > 0 {
-		crowded = k.keepVotedContests(h, crowded)
+	crowded := f.preselectionContests(ch.figures) // a ballot may name as many as go on
+	if ch.past && len(f.PreVotes) > 0 {
+		crowded = ch.keepVotedContests(h, crowded)
 	}
 	var rows []PreVotes
 	for _, c := range crowded {
@@ -87,142 +87,142 @@ func (k *checker) applyPreselection(h *history) {
 			rows = append(rows, PreVotes{Name: name, Office: c.Office})
 		}
 	}
-	k.propose("pre_votes", rows)
-	if len(f.PreVotes) == 0 || (slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !k.form.needsPreselection(k.figures)) {
-		k.checkListWithoutVotes(crowded)
+	ch.propose("pre_votes", rows)
+	if len(f.PreVotes) == 0 || (slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !ch.form.needsPreselection(ch.figures)) {
+		ch.checkListWithoutVotes(crowded)
 		return
 	}
-	k.setPeople(h.recorded.entered)
-	found := len(k.Findings)
-	rows = k.collectPreVotes(rows)
-	if len(k.Findings) == found {
-		k.checkPreCount(crowded, rows)
+	ch.setPeople(h.recorded.entered)
+	found := len(ch.Findings)
+	rows = ch.collectPreVotes(rows)
+	if len(ch.Findings) == found {
+		ch.checkPreCount(crowded, rows)
 	}
-	if k.unsettled = len(k.Findings) > found; k.unsettled {
+	if ch.unsettled = len(ch.Findings) > found; ch.unsettled {
 		return
 	}
 	var out []string
 	for _, c := range crowded {
 		ranked := slices.DeleteFunc(slices.Clone(rows), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)
-		k.unsettled = !k.checkPreTies(ranked, int(c.Seats)) || !k.checkRevotes(ranked, int(c.Seats)) || k.unsettled
-		k.warnOfUnmarkedBallots(ranked)
+		ch.unsettled = !ch.checkPreTies(ranked, int(c.Seats)) || !ch.checkRevotes(ranked, int(c.Seats)) || ch.unsettled
+		ch.warnOfUnmarkedBallots(ranked)
 		for _, v := range ranked[c.Seats:] {
 			out = append(out, v.Name)
 		}
-		k.form.Ranking = append(slices.DeleteFunc(slices.Clone(k.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office }), ranked...)
+		ch.form.Ranking = append(slices.DeleteFunc(slices.Clone(ch.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office }), ranked...)
 	}
-	if k.unsettled {
+	if ch.unsettled {
 		return
 	}
-	deriveList(k, "pre_votes", rows)
-	k.derive("pre_voters", k.form.Voters)
-	deriveList(k, "ranking", k.form.Ranking)
-	k.filterPeople(func(p Person) bool { return !p.isAmong(out) })
-	k.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(k.form.candidateList().String(), "\n", "；"))
+	deriveList(ch, "pre_votes", rows)
+	ch.derive("pre_voters", ch.form.Voters)
+	deriveList(ch, "ranking", ch.form.Ranking)
+	ch.filterPeople(func(p Person) bool { return !p.isAmong(out) })
+	ch.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(ch.form.candidateList().String(), "\n", "；"))
 }
 
 // keepVotedContests returns those of crowded in which the pre-selection was held, and removes the votes for other offices from
-// k.form. After the number of seats has been corrected, other offices may have too many nominees than at that time.
-func (k *checker) keepVotedContests(h *history, crowded []rules.Contest) []rules.Contest {
-	k.form.Ranking = h.recorded.Ranking
-	k.form.PreVotes = slices.DeleteFunc(slices.Clone(k.form.PreVotes), func(v PreVotes) bool {
+// ch.form. After the number of seats has been corrected, other offices may have too many nominees than at that time.
+func (ch *checker) keepVotedContests(h *history, crowded []rules.Contest) []rules.Contest {
+	ch.form.Ranking = h.recorded.Ranking
+	ch.form.PreVotes = slices.DeleteFunc(slices.Clone(ch.form.PreVotes), func(v PreVotes) bool {
 		return v.Office != "" && !slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == v.Office })
 	})
 	return slices.DeleteFunc(crowded, func(c rules.Contest) bool {
-		return !slices.ContainsFunc(k.form.PreVotes, func(v PreVotes) bool { return electing.HasName(c.Candidates, v.Name) })
+		return !slices.ContainsFunc(ch.form.PreVotes, func(v PreVotes) bool { return electing.HasName(c.Candidates, v.Name) })
 	})
 }
 
 // checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the stored votes
-// and the ranking of the offices in crowded. It blocks the form and sets k.unsettled if too many nominees remain,
+// and the ranking of the offices in crowded. It blocks the form and sets ch.unsettled if too many nominees remain,
 // or if the votes are required.
-func (k *checker) checkListWithoutVotes(crowded []rules.Contest) {
+func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
-		if k.form.Preselected(c.Office) {
-			k.form.Ranking = slices.DeleteFunc(slices.Clone(k.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office })
-			k.derive("ranking", k.form.Ranking)
+		if ch.form.Preselected(c.Office) {
+			ch.form.Ranking = slices.DeleteFunc(slices.Clone(ch.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office })
+			ch.derive("ranking", ch.form.Ranking)
 		}
 	}
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
-		k.derive(field, nil)
+		ch.derive(field, nil)
 	}
-	k.unsettled = k.form.needsPreselection(k.figures) || (!k.form.Has(PreselectionWithoutVotes) && !k.past && len(crowded) > 0)
-	if k.unsettled {
-		k.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
+	ch.unsettled = ch.form.needsPreselection(ch.figures) || (!ch.form.Has(PreselectionWithoutVotes) && !ch.past && len(crowded) > 0)
+	if ch.unsettled {
+		ch.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
 		return
 	}
-	k.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
+	ch.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
 }
 
 // collectPreVotes returns a copy of wanted, one row per nominee, with the form's votes. It blocks missing, unknown and repeated names.
-func (k *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
+func (ch *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	rows := slices.Clone(wanted)
-	for _, v := range k.form.PreVotes {
+	for _, v := range ch.form.PreVotes {
 		at := slices.IndexFunc(rows, func(w PreVotes) bool { return electing.HasName([]string{w.Name}, v.Name) })
 		if at < 0 || rows[at].Votes != nil {
-			k.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或者写了两次", v.Name)
+			ch.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或者写了两次", v.Name)
 			continue
 		}
 		rows[at].Votes, rows[at].Again, rows[at].Last = v.Votes, v.Again, v.Last
 	}
 	missing := slicex.FilterMap(rows, func(v PreVotes) (string, bool) { return v.Name, v.Votes == nil })
 	if len(missing) > 0 {
-		k.Block("election.pre_votes", "pre_votes", "请填写%s的得票，没有的填 0", strings.Join(missing, "、"))
+		ch.Block("election.pre_votes", "pre_votes", "请填写%s的得票，没有的填 0", strings.Join(missing, "、"))
 	}
 	return rows
 }
 
 // checkPreCount checks that the votes are possible, and that as many took part as an election needs (四川 art. 22).
-func (k *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
-	f, law := k.form, k.sources.Cite(provisionPreselection)
+func (ch *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
+	f, law := ch.form, ch.sources.Cite(provisionPreselection)
 	enough, least := rules.Election{Mode: f.Mode, Voters: f.Voters}.Quorate(f.PreReturned)
 	switch {
 	case f.PreIssued < 1:
-		k.Block("form.required", "pre_issued", "请填写预选发出的选票")
+		ch.Block("form.required", "pre_issued", "请填写预选发出的选票")
 	case f.PreIssued > f.Voters:
-		k.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单上只有 %d 人：每人一张", f.PreIssued, f.Voters)
+		ch.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单上只有 %d 人：每人一张", f.PreIssued, f.Voters)
 	case f.PreReturned < 1:
-		k.Block("form.required", "pre_returned", "请填写预选收回的选票")
+		ch.Block("form.required", "pre_returned", "请填写预选收回的选票")
 	case f.PreReturned > f.PreIssued:
-		k.Block(rules.CodeSheetReturned, "pre_returned", "收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选以后再登记", f.PreReturned, f.PreIssued)
+		ch.Block(rules.CodeSheetReturned, "pre_returned", "收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选以后再登记", f.PreReturned, f.PreIssued)
 	case !enough:
-		k.Block("election.pre_turnout", "pre_returned", "名单上有 %d 人，须有 %d 人以上参加，只收回 %d 张：预选不成立（%s）。请重新预选以后再登记；来不及的，办理「%s」",
+		ch.Block("election.pre_turnout", "pre_returned", "名单上有 %d 人，须有 %d 人以上参加，只收回 %d 张：预选不成立（%s）。请重新预选以后再登记；来不及的，办理「%s」",
 			f.Voters, least, f.PreReturned, law, MoveDay.Title)
 	default:
 		for _, c := range contests {
-			k.checkPreMarks(c, rows)
+			ch.checkPreMarks(c, rows)
 		}
 	}
 }
 
 // checkPreMarks blocks pre-selection votes for c's office that are negative, or more than the returned ballot papers or the voters allow.
-func (k *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
-	marks, returned := int64(0), k.form.PreReturned
+func (ch *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
+	marks, returned := int64(0), ch.form.PreReturned
 	for _, v := range rows {
 		if v.Office != c.Office {
 			continue
 		}
-		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned || max(v.Again, v.Last) > k.form.Voters {
-			k.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人", v, returned, k.form.Voters)
+		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned || max(v.Again, v.Last) > ch.form.Voters {
+			ch.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人", v, returned, ch.form.Voters)
 			return
 		}
 		marks += v.votesBeforeTieBreaks()
 	}
 	if marks > c.Seats*returned {
-		k.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票", c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
+		ch.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票", c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
 	}
 }
 
 // checkPreTies blocks a tie for the last place, and tie-break votes of anybody not tied there. It returns true if it blocks nothing.
-func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
+func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
 	for _, v := range ranked {
 		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() && v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
 		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
 		if (v.Again > 0 && !voted) || (v.Last > 0 && !isTiedAgain) {
-			k.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
+			ch.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
 			return false
 		}
 		if compareVotes(v, last) == 0 {
@@ -236,12 +236,12 @@ func (k *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	if last.Again > 0 {
 		column = "第三次投票"
 	}
-	k.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里", strings.Join(tied, "、"), last.Office.Label(), column)
+	ch.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里", strings.Join(tied, "、"), last.Office.Label(), column)
 	return false
 }
 
 // checkRevotes returns false and blocks if a tie-break has more votes than voters times open places. It warns of votes below the quorum.
-func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
+func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64
 	for i, v := range ranked {
@@ -257,41 +257,41 @@ func (k *checker) checkRevotes(ranked []PreVotes, places int) bool {
 		title       string
 		marks, open int64
 	}{{title: "再次投票", marks: again, open: openAgain}, {title: "第三次投票", marks: third, open: openThird}} {
-		enough, least := rules.Election{Mode: k.form.Mode, Voters: k.form.Voters}.Quorate(round.marks)
-		switch most := round.open * k.form.Voters; {
+		enough, least := rules.Election{Mode: ch.form.Mode, Voters: ch.form.Voters}.Quorate(round.marks)
+		switch most := round.open * ch.form.Voters; {
 		case round.marks > most:
-			k.Block(rules.CodeSheetMarks, "pre_votes", "%s的%s共 %d 票：名单上有 %d 人，每张至多选 %d 人，只能有 %d 票",
-				last.Office.Label(), round.title, round.marks, k.form.Voters, round.open, most)
+			ch.Block(rules.CodeSheetMarks, "pre_votes", "%s的%s共 %d 票：名单上有 %d 人，每张至多选 %d 人，只能有 %d 票",
+				last.Office.Label(), round.title, round.marks, ch.form.Voters, round.open, most)
 			return false
 		case round.marks > 0 && !enough:
-			k.Warn("election.pre_doubt", "pre_votes", "%s的%s一共只有 %d 票，而须有 %d 人以上参加：请核对票数和参加的人数", last.Office.Label(), round.title, round.marks, least)
+			ch.Warn("election.pre_doubt", "pre_votes", "%s的%s一共只有 %d 票，而须有 %d 人以上参加：请核对票数和参加的人数", last.Office.Label(), round.title, round.marks, least)
 		}
 	}
 	return true
 }
 
 // warnOfUnmarkedBallots warns if the nominees for one office together have fewer votes than ballot papers were returned.
-func (k *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
-	left := k.form.PreReturned
+func (ch *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
+	left := ch.form.PreReturned
 	for _, v := range ranked {
 		left -= v.votesBeforeTieBreaks()
 	}
 	if left > 0 {
-		k.Warn("election.pre_doubt", "pre_votes", "收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正", k.form.PreReturned, left, ranked[0].Office.Label())
+		ch.Warn("election.pre_doubt", "pre_votes", "收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正", ch.form.PreReturned, left, ranked[0].Office.Label())
 	}
 }
 
 // checkVoteOrder refuses a final list that passes over a nominee who had more votes in the pre-selection and has not withdrawn.
-func (k *checker) checkVoteOrder(h *history) {
-	for _, c := range k.form.offices() {
-		for _, next := range k.reserves(h, c.Office) {
-			at := slices.IndexFunc(k.form.People, func(p Person) bool {
-				_, ranked := k.form.rankOf(p)
-				return ranked && p.Office == c.Office && k.form.compareRanks(next, p) < 0
+func (ch *checker) checkVoteOrder(h *history) {
+	for _, c := range ch.form.offices() {
+		for _, next := range ch.reserves(h, c.Office) {
+			at := slices.IndexFunc(ch.form.People, func(p Person) bool {
+				_, ranked := ch.form.rankOf(p)
+				return ranked && p.Office == c.Office && ch.form.compareRanks(next, p) < 0
 			})
 			if at >= 0 {
-				k.Block("election.vote_order", "people", "预选时%s的得票多于%s，须先列入（%s）。本人退出的，写进“退出的候选人”",
-					next.Name, k.form.People[at].Name, k.sources.Cite(provisionPreselection))
+				ch.Block("election.vote_order", "people", "预选时%s的得票多于%s，须先列入（%s）。本人退出的，写进“退出的候选人”",
+					next.Name, ch.form.People[at].Name, ch.sources.Cite(provisionPreselection))
 				break
 			}
 		}

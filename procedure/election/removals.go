@@ -112,25 +112,25 @@ func (s *State) isFoundEligible(p Person) bool {
 
 // checkNobodyDropped blocks a list that lacks a vetted person without a ground. A nominee who is not vetted yet may have been entered by
 // mistake, so that only raises a doubt for the street.
-func (k *checker) checkNobodyDropped(ctx context.Context, r Records, h *history) error {
-	isUnpublished := k.stage == Nomination.Name || (k.stage == Renomination.Name && h.nominating == Final.Name)
+func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history) error {
+	isUnpublished := ch.stage == Nomination.Name || (ch.stage == Renomination.Name && h.nominating == Final.Name)
 	isReturned := h.sentBack && isUnpublished // the street has asked to have people replaced
-	crowded := k.form.withPeople(h.standing).preselectionContests(k.figures)
+	crowded := ch.form.withPeople(h.standing).preselectionContests(ch.figures)
 	dropped := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
 		isPreselected := !isUnpublished && slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == p.Office })
-		return isPreselected || indexOfPerson(k.form.People, p) >= 0 || p.isAmong(k.form.Withdrawn)
+		return isPreselected || indexOfPerson(ch.form.People, p) >= 0 || p.isAmong(ch.form.Withdrawn)
 	})
-	struck, err := k.form.findStruckPeople(ctx, r, k.number, dropped)
+	struck, err := ch.form.findStruckPeople(ctx, r, ch.number, dropped)
 	for _, p := range dropped {
 		isVetted := h.isFoundEligible(p)
 		switch {
 		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
 		case isReturned:
-			k.blockOrDoubt("election.withdrawn", "people", "%s此前已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道在审查时认定", p.Name)
+			ch.blockOrDoubt("election.withdrawn", "people", "%s此前已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道在审查时认定", p.Name)
 		case !isVetted:
-			k.Doubt("election.dropped", "people", "已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明", p.Name)
+			ch.Doubt("election.dropped", "people", "已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明", p.Name)
 		default:
-			k.Block("election.withdrawn", "people", "%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
+			ch.Block("election.withdrawn", "people", "%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
 				p.Name, Disqualify.Title)
 		}
 	}
@@ -160,12 +160,12 @@ func (f Form) findStruckPeople(ctx context.Context, rolls electing.Electorates, 
 }
 
 // recordLeaversInNomination checks and stores which nominees have withdrawn or died before the vetting.
-func (k *checker) recordLeaversInNomination(h *history) {
-	k.checkNames("withdrawn", "退出或者去世的被提名人", k.form.Withdrawn, 0, 60)
-	if unknown := (Form{People: h.standing}).notStanding(except(k.form.Withdrawn, h.withdrawn)); len(unknown) > 0 {
-		k.Block("election.withdrawn", "withdrawn", "%.30s还没有登记为被提名人。不接受提名的，不用登记", unknown[0])
+func (ch *checker) recordLeaversInNomination(h *history) {
+	ch.checkNames("withdrawn", "退出或者去世的被提名人", ch.form.Withdrawn, 0, 60)
+	if unknown := (Form{People: h.standing}).notStanding(except(ch.form.Withdrawn, h.withdrawn)); len(unknown) > 0 {
+		ch.Block("election.withdrawn", "withdrawn", "%.30s还没有登记为被提名人。不接受提名的，不用登记", unknown[0])
 	}
-	k.setLeavers(except(k.form.Withdrawn, k.form.Died))
+	ch.setLeavers(except(ch.form.Withdrawn, ch.form.Died))
 }
 
 // droppedNomineeRows returns the rows of the final list's notice that say which vetted nominees are missing from it, and why. The

@@ -222,27 +222,27 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 
 // RepeatNotice returns the first notice of a repeated election.
 func (f Facts) RepeatNotice() procedure.Posted {
-	n, r := f.Notice(NoticeDay), f.Repeat
+	notice, r := f.Notice(NoticeDay), f.Repeat
 	var seats []string
 	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
 		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))
 	}
-	n.Text, n.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举", f.Name, f.Day.Long()), nil
+	notice.Text, notice.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举", f.Name, f.Day.Long()), nil
 	if len(seats) > 0 {
-		n.Text += strings.Join(seats, "、")
+		notice.Text += strings.Join(seats, "、")
 	}
 	switch r.From {
 	case electing.FromCommittee:
-		n.Text += "。居民选举委员会重新推选，选民重新登记。"
+		notice.Text += "。居民选举委员会重新推选，选民重新登记。"
 	case electing.FromCandidates:
-		n.Text += fmt.Sprintf("。候选人重新提名，时间是%s至%s。", f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
+		notice.Text += fmt.Sprintf("。候选人重新提名，时间是%s至%s。", f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
 	default:
-		n.Text += "。候选人从原来审查合格的人中确定，另行公布。"
+		notice.Text += "。候选人从原来审查合格的人中确定，另行公布。"
 	}
 	if _, renewed := f.Days[RollAgain]; renewed {
-		n.Text += "选民名单重新核实以后公布。"
+		notice.Text += "选民名单重新核实以后公布。"
 	} else if !r.RollFor.IsZero() {
-		n.Text += "原来公布的选民名单继续有效。"
+		notice.Text += "原来公布的选民名单继续有效。"
 	}
-	return n
+	return notice
 }

@@ -40,53 +40,53 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 	if err != nil {
 		return nil, err
 	}
-	k := checker{form: f, figures: pack.Values(), sources: pack.Local, today: calendar.DateOf(now)}
+	ch := checker{form: f, figures: pack.Values(), sources: pack.Local, today: calendar.DateOf(now)}
 	g, err := f.FindRepeatedRuling(ctx, r)
 	switch {
 	case err != nil:
 		return nil, err
 	case g == nil || g.Partial() != f.Partial:
-		k.Block("election.repeats", "repeats", "这个办件没有认定本社区的这种选举无效：整个换届选举无效的重新换届，部分无效的补选")
-		return k.Findings, nil
-	case !f.Day.After(k.today):
-		k.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
-		return k.Findings, nil
+		ch.Block("election.repeats", "repeats", "这个办件没有认定本社区的这种选举无效：整个换届选举无效的重新换届，部分无效的补选")
+		return ch.Findings, nil
+	case !f.Day.After(ch.today):
+		ch.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
+		return ch.Findings, nil
 	}
-	if err := k.checkRepeatedOnce(ctx, r, *g); err != nil {
+	if err := ch.checkRepeatedOnce(ctx, r, *g); err != nil {
 		return nil, err
 	}
-	k.form.Chooser, k.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
+	ch.form.Chooser, ch.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
 	try := func(day calendar.Date) (progress, []string, error) {
-		other := k.form
+		other := ch.form
 		other.Day = day
-		h, err := other.newRepeatHistory(*g, cal, pack, k.today)
+		h, err := other.newRepeatHistory(*g, cal, pack, ch.today)
 		if err != nil {
 			return progress{}, nil, err
 		}
-		return k.listShortenedPeriods(h, day)
+		return ch.listShortenedPeriods(h, day)
 	}
-	err = k.checkRepeatDay(*g, try)
-	return k.Findings, err
+	err = ch.checkRepeatDay(*g, try)
+	return ch.Findings, err
 }
 
 // checkRepeatedOnce calls ClaimCommittee, and blocks the filing if the ruling has a repeat already or an election of its kind is open.
-func (k *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating) error {
+func (ch *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating) error {
 	kind := Kind
 	if g.Partial() {
 		kind = "by-election"
 	}
-	if err := ClaimCommittee(ctx, k.form.Community); err != nil {
+	if err := ClaimCommittee(ctx, ch.form.Community); err != nil {
 		return err
 	}
-	others, err := r.Mentioning(ctx, k.form.Community, kind)
+	others, err := r.Mentioning(ctx, ch.form.Community, kind)
 	for _, o := range others {
 		var other Form
 		switch {
-		case json.Unmarshal(o.Form, &other) != nil || other.Community != k.form.Community || o.Number == g.Void.Number:
+		case json.Unmarshal(o.Form, &other) != nil || other.Community != ch.form.Community || o.Number == g.Void.Number:
 		case other.Repeats == g.Case && (o.State.Open() || o.State == procedure.Completed):
-			k.Block("election.repeated", "day", "重新选举已经发起：%s", o.Number)
+			ch.Block("election.repeated", "day", "重新选举已经发起：%s", o.Number)
 		case o.State.Open():
-			k.Block("election.running", "day", "这个社区的选举 %s 还没有办结：请等它办结，或者先撤销它", o.Number)
+			ch.Block("election.running", "day", "这个社区的选举 %s 还没有办结：请等它办结，或者先撤销它", o.Number)
 		}
 	}
 	return err
@@ -94,21 +94,21 @@ func (k *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating)
 
 // checkRepeatDay blocks a day that is too soon for the legal periods, or after the limit for repeating the election. It only warns
 // of a late day when no lawful day is left within the limit. try returns the periods that a day would cut short.
-func (k *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
-	p, tooSoon, err := try(k.form.Day)
+func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
+	p, tooSoon, err := try(ch.form.Day)
 	if err != nil {
 		return err
 	}
 	figure := RepeatFigure
-	if local := k.figures["new_election"]; local > 0 && local <= k.figures[figure] {
+	if local := ch.figures["new_election"]; local > 0 && local <= ch.figures[figure] {
 		figure = "new_election"
 	}
-	last, from := calendar.DateOf(g.At).AddDays(int(k.figures[figure])), k.today
-	if len(tooSoon) > 0 && !k.form.Day.After(last) {
-		from = k.form.Day
+	last, from := calendar.DateOf(g.At).AddDays(int(ch.figures[figure])), ch.today
+	if len(tooSoon) > 0 && !ch.form.Day.After(last) {
+		from = ch.form.Day
 	}
 	var first calendar.Date // the next lawful day
-	for n := 1; n <= maxSearchDays && first.IsZero() && (len(tooSoon) > 0 || k.form.Day.After(last)); n++ {
+	for n := 1; n <= maxSearchDays && first.IsZero() && (len(tooSoon) > 0 || ch.form.Day.After(last)); n++ {
 		if _, why, err := try(from.AddDays(n)); err != nil {
 			return err
 		} else if len(why) == 0 {
@@ -117,16 +117,16 @@ func (k *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress,
 	}
 	switch {
 	case len(tooSoon) > 0:
-		k.Block(codeLate, "day", "%s。选举日可以定在%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
-	case k.form.Day.After(last):
-		report := k.Block
+		ch.Block(codeLate, "day", "%s。选举日可以定在%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
+	case ch.form.Day.After(last):
+		report := ch.Block
 		if first.After(last) {
-			report = k.Warn
+			report = ch.Warn
 		}
-		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）", k.figures[figure], last.Long(), k.sources.Cite(figure))
+		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）", ch.figures[figure], last.Long(), ch.sources.Cite(figure))
 	}
 	if p.draft.Renewed {
-		k.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）", k.figures["postponement"], k.sources.Cite("postponement"))
+		ch.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）", ch.figures["postponement"], ch.sources.Cite("postponement"))
 	}
 	return nil
 }

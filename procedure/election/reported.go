@@ -19,29 +19,29 @@ type Met struct {
 
 // checkMeeting blocks meetings with impossible days or numbers. It also blocks the last meeting recorded for the stage about, if that
 // meeting lacked a quorum or, at Method, did not adopt the method.
-func (k *checker) checkMeeting(about procedure.Stage) {
+func (ch *checker) checkMeeting(about procedure.Stage) {
 	var last *Met
-	for i, m := range k.form.Meetings {
-		wasHeld := !m.Held.IsZero() && !m.Held.After(k.today)
+	for i, m := range ch.form.Meetings {
+		wasHeld := !m.Held.IsZero() && !m.Held.After(ch.today)
 		attendanceFits := m.Eligible >= 1 && m.Present >= 0 && m.Present <= m.Eligible
 		votesFit := m.Yes >= 0 && m.Yes <= m.Present
 		if !m.Body.Known() || !wasHeld || !attendanceFits || !votesFit {
-			k.Block("election.meeting", "meetings", "第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
+			ch.Block("election.meeting", "meetings", "第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
 		}
 		if !m.Body.Known() || !attendanceFits || !votesFit { // a wrong day does not hide a missing quorum
 			return
 		}
 		if m.About == about.Name {
-			last = &k.form.Meetings[i]
+			last = &ch.form.Meetings[i]
 		}
 	}
 	switch {
 	case last == nil:
 	case !last.Valid():
-		k.Block("election.quorum", "meetings", "%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
+		ch.Block("election.quorum", "meetings", "%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
 			about.Title, last.Eligible, last.Present, last.Quorum().Least(last.Eligible), electing.LawCommittee)
 	case about.Name == Method.Name && !last.Adopted():
-		k.Block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
+		ch.Block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
 			about.Title, last.Result(), rules.MoreThanHalf.Least(last.Present), electing.LawCommittee)
 	}
 }

@@ -13,9 +13,9 @@ import (
 func TestAMissingQuorumIsReportedOnAnyDay(t *testing.T) {
 	t.Parallel()
 	meeting := rules.Meeting{Body: "representatives", Eligible: 60, Present: 10}
-	k := checker{form: Form{Meetings: []Met{{About: Method.Name, Meeting: meeting}}}}
-	k.checkMeeting(Method)
-	require.Contains(t, fmt.Sprint(k.Findings), "会议无效")
+	ch := checker{form: Form{Meetings: []Met{{About: Method.Name, Meeting: meeting}}}}
+	ch.checkMeeting(Method)
+	require.Contains(t, fmt.Sprint(ch.Findings), "会议无效")
 }
 
 func TestAMeetingWithoutANumberOfVotesIsToldFromOneWithNone(t *testing.T) {

@@ -27,17 +27,17 @@ func (h *history) leaverNames() (names []string) {
 
 // restoreLeavers puts those whom the form reinstates back on the list in place of their replacements, and changes h as if they had
 // not left. It blocks a name that is not among leaverNames.
-func (k *checker) restoreLeavers(h *history) {
-	k.derive("reinstated", nil)
-	if wrong := except(k.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
-		k.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s", strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
+func (ch *checker) restoreLeavers(h *history) {
+	ch.derive("reinstated", nil)
+	if wrong := except(ch.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
+		ch.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s", strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
 		return
 	}
-	if len(k.form.entered) == 0 && len(k.form.Reinstated) > 0 {
-		k.setPeople(h.recorded.entered)
+	if len(ch.form.entered) == 0 && len(ch.form.Reinstated) > 0 {
+		ch.setPeople(h.recorded.entered)
 	}
 	for _, l := range h.leavers {
-		if !electing.HasName(k.form.Reinstated, l.Name) {
+		if !electing.HasName(ch.form.Reinstated, l.Name) {
 			continue
 		}
 		others := func(names []string) []string {
@@ -45,34 +45,34 @@ func (k *checker) restoreLeavers(h *history) {
 		}
 		h.withdrawn, h.recorded.Died = others(h.withdrawn), others(h.recorded.Died)
 		h.standing = append(slices.Clone(h.standing), l.Person)
-		k.form.Died, k.form.Retired = others(k.form.Died), others(k.form.Retired)
-		deriveList(k, "retired", k.form.Retired)
-		k.setLeavers(except(others(k.form.Withdrawn), k.form.Died))
-		if indexOfPerson(k.form.People, l.Person) < 0 {
-			k.setPeople(append(slices.Clone(k.form.entered), l.Person))
+		ch.form.Died, ch.form.Retired = others(ch.form.Died), others(ch.form.Retired)
+		deriveList(ch, "retired", ch.form.Retired)
+		ch.setLeavers(except(others(ch.form.Withdrawn), ch.form.Died))
+		if indexOfPerson(ch.form.People, l.Person) < 0 {
+			ch.setPeople(append(slices.Clone(ch.form.entered), l.Person))
 		}
 		then := ""
-		if out, found := k.findReplacement(h, l); found {
-			k.filterPeople(func(p Person) bool { return indexOfPerson([]Person{out}, p) < 0 })
+		if out, found := ch.findReplacement(h, l); found {
+			ch.filterPeople(func(p Person) bool { return indexOfPerson([]Person{out}, p) < 0 })
 			h.standing = slices.DeleteFunc(h.standing, func(p Person) bool { return indexOfPerson([]Person{out}, p) >= 0 })
 			then = "，递补的" + out.Name + "不再是候选人"
 		}
-		k.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
+		ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
 	}
 	for _, name := range h.offList {
-		if electing.HasName(k.form.Reinstated, name) {
-			k.restoreReserveOrWriteIn(h, name)
+		if electing.HasName(ch.form.Reinstated, name) {
+			ch.restoreReserveOrWriteIn(h, name)
 		}
 	}
 }
 
 // findReplacement returns the lowest ranked candidate who joined a leaver's office after the leaver left. It returns false if
 // there is none, or too few candidates would remain without that candidate.
-func (k *checker) findReplacement(h *history, l leaver) (Person, bool) {
-	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.isAmong(k.form.Withdrawn) })
+func (ch *checker) findReplacement(h *history, l leaver) (Person, bool) {
+	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.isAmong(ch.form.Withdrawn) })
 	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOfPerson(l.before, p) >= 0 })
-	slices.SortStableFunc(joined, k.form.compareRanks)
-	for _, c := range k.form.offices() {
+	slices.SortStableFunc(joined, ch.form.compareRanks)
+	for _, c := range ch.form.offices() {
 		if c.Office == l.Office && len(joined) > 0 && int64(len(standing)) > c.Seats+1 {
 			return joined[len(joined)-1], true
 		}

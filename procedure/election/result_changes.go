@@ -165,7 +165,7 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 }
 
 // warnOfQuotaSeat warns, naming the member who is affected, if voiding a winner's election leaves no woman and so reserves a seat for one.
-func (k *checker) warnOfQuotaSeat(h *history, field, name string) {
+func (ch *checker) warnOfQuotaSeat(h *history, field, name string) {
 	if !h.last.isOnlyWomanInHigherOffice(name) {
 		return
 	}
@@ -175,7 +175,7 @@ func (k *checker) warnOfQuotaSeat(h *history, field, name string) {
 		}
 		votes := findOfficeCount(h.last.Sheet, o.Office)
 		last := slices.MinFunc(o.Elected, func(a, b string) int { return int(findVotesFor(votes, a) - findVotesFor(votes, b)) })
-		k.Warn("election.woman", field, "%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
+		ch.Warn("election.woman", field, "%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
 			name, electing.LawCommittee, last)
 	}
 }

@@ -20,60 +20,60 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	k := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
+	ch := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
 		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted, typedOn: newReachedMilestone(who, now, f.Day).typedOn}
-	_, k.past = procedure.PastOf(ctx, who.Case)
-	if k.past && rulesByStage[who.Stage].deriveOnly { // a vetting has removed those who failed it, so it cannot be repeated
+	_, ch.past = procedure.PastOf(ctx, who.Case)
+	if ch.past && rulesByStage[who.Stage].deriveOnly { // a vetting has removed those who failed it, so it cannot be repeated
 		return procedure.Check{}, nil
 	}
-	k.form.Deceased = union(f.Deceased, h.diedBefore...)
-	err = rulesByStage[who.Stage].run(ctx, r, &k, h)
+	ch.form.Deceased = union(f.Deceased, h.diedBefore...)
+	err = rulesByStage[who.Stage].run(ctx, r, &ch, h)
 	if err == nil && who.Stage == Final.Name && !f.Has(ArrangementsByTask) {
-		err = k.checkArrangements(ctx, r, h)
+		err = ch.checkArrangements(ctx, r, h)
 	}
 	return procedure.Check{
-		Findings: k.Findings,
-		Proposed: k.proposed,
-		Derived:  k.derived,
-		Outdated: k.listOutdated(),
-		Next:     k.next,
+		Findings: ch.Findings,
+		Proposed: ch.proposed,
+		Derived:  ch.derived,
+		Outdated: ch.listOutdated(),
+		Next:     ch.next,
 	}, err
 }
 
 // checkArrangements checks the polling places and the proxies that come with the final list.
-func (k *checker) checkArrangements(ctx context.Context, r Records, h *history) error {
+func (ch *checker) checkArrangements(ctx context.Context, r Records, h *history) error {
 	for _, stage := range []string{Place.Name, Proxies.Name} {
-		k.stage = stage
-		if err := rulesByStage[stage].checkForm(ctx, r, k, h); err != nil {
+		ch.stage = stage
+		if err := rulesByStage[stage].checkForm(ctx, r, ch, h); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// loadVoters sets k.form.Voters to the size of the imported roll, if there is one. An earlier pre-selection keeps the size of its day.
-func (k *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
-	voters, err := r.VotersOn(ctx, k.number)
-	if k.past && voters > 0 {
-		voters = cmp.Or(k.form.PreVoters, voters)
+// loadVoters sets ch.form.Voters to the size of the imported roll, if there is one. An earlier pre-selection keeps the size of its day.
+func (ch *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
+	voters, err := r.VotersOn(ctx, ch.number)
+	if ch.past && voters > 0 {
+		voters = cmp.Or(ch.form.PreVoters, voters)
 	}
-	k.form.Voters = cmp.Or(voters, k.form.Voters)
+	ch.form.Voters = cmp.Or(voters, ch.form.Voters)
 	return err
 }
 
 // checkRemainingDays replans the election as if the stage were answered today, and adds the findings about the
 // milestones that remain. It does nothing without an election day, or at Proxies with an empty list.
-func (k *checker) checkRemainingDays(h *history) error {
-	stage := k.stage
-	if k.form.Day.IsZero() || (stage == Proxies.Name && len(k.form.Proxies) == 0) { // the period protects a list; without one, the poll can be held
+func (ch *checker) checkRemainingDays(h *history) error {
+	stage := ch.stage
+	if ch.form.Day.IsZero() || (stage == Proxies.Name && len(ch.form.Proxies) == 0) { // the period protects a list; without one, the poll can be held
 		return nil
 	}
-	p, err := h.progress.afterStage(reachedMilestone{stage: stage, on: k.today, electionDay: k.form.Day, typedOn: k.typedOn})
+	p, err := h.progress.afterStage(reachedMilestone{stage: stage, on: ch.today, electionDay: ch.form.Day, typedOn: ch.typedOn})
 	if err != nil {
 		return err
 	}
 	p.draft.DayOpen = stage == SchemeStage
-	plan, err := p.plan(k.form.Day, k.today)
+	plan, err := p.plan(ch.form.Day, ch.today)
 	if err != nil {
 		return err
 	}
@@ -84,15 +84,15 @@ func (k *checker) checkRemainingDays(h *history) error {
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
 	}
-	k.Findings = append(k.Findings, k.form.RemainingFindings(plan, stage, h.figures)...)
+	ch.Findings = append(ch.Findings, ch.form.RemainingFindings(plan, stage, h.figures)...)
 	return nil
 }
 
-// warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and sets k.nominating.
-func (k *checker) warnIfNominationsOpen(h *history) {
-	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !k.today.After(last) {
-		k.nominating = true
-		k.Warn("election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
+// warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and sets ch.nominating.
+func (ch *checker) warnIfNominationsOpen(h *history) {
+	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !ch.today.After(last) {
+		ch.nominating = true
+		ch.Warn("election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
 	}
 }
 

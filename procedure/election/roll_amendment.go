@@ -62,46 +62,46 @@ func (f Form) struckVoterNames() []string {
 }
 
 // correctRoll derives the number of voters: the size of an imported roll, or else the last number with the changes that the form names.
-func (k *checker) correctRoll(ctx context.Context, r Records, h *history) error {
-	imported, err := r.VotersOn(ctx, k.number)
+func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error {
+	imported, err := r.VotersOn(ctx, ch.number)
 	if err != nil {
 		return err
 	}
-	f, before := k.form, h.recorded
+	f, before := ch.form, h.recorded
 	if imported > 0 {
 		if len(except(f.struckVoterNames(), before.struckVoterNames()))+len(except(f.AddedVoters, before.AddedVoters)) > 0 {
-			k.Block("election.voters", "struck_voters", "名单已经导入：请在「选民名单」页除名、补登或者恢复")
+			ch.Block("election.voters", "struck_voters", "名单已经导入：请在「选民名单」页除名、补登或者恢复")
 		}
-		k.Fine("election.voters", "", "名单已经导入，现在有 %d 人。除名、补登和恢复在「选民名单」页办理，这里只公布人数", imported)
-		deriveList(k, "struck_voters", before.StruckVoters)
-		deriveList(k, "added_voters", before.AddedVoters)
-		k.derive("voters", imported)
+		ch.Fine("election.voters", "", "名单已经导入，现在有 %d 人。除名、补登和恢复在「选民名单」页办理，这里只公布人数", imported)
+		deriveList(ch, "struck_voters", before.StruckVoters)
+		deriveList(ch, "added_voters", before.AddedVoters)
+		ch.derive("voters", imported)
 		return nil
 	}
 	hasSameRepresentatives := slices.Equal(f.Representatives, before.Representatives) && f.Women == before.Women
 	if hasSameRepresentatives && slices.Equal(f.StruckVoters, before.StruckVoters) && slices.Equal(f.AddedVoters, before.AddedVoters) {
-		k.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
+		ch.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
 	}
-	k.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
-	k.checkNames("added_voters", "补登的人", f.AddedVoters, 0, maxVoters)
+	ch.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
+	ch.checkNames("added_voters", "补登的人", f.AddedVoters, 0, maxVoters)
 	for i, v := range f.StruckVoters {
 		if v.groundLabel() == "" {
-			k.Block("form.required", rowField("struck_voters", i), "请选择%s除名的原因", v.Name)
+			ch.Block("form.required", rowField("struck_voters", i), "请选择%s除名的原因", v.Name)
 		}
 		if f.Mode == rules.AllVoters && f.isNominee(v.Name, v.No) {
-			k.Doubt("election.struck", rowField("struck_voters", i), "除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
+			ch.Doubt("election.struck", rowField("struck_voters", i), "除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
 		}
 	}
 	if text := electing.WarnOfProxies(before.standingProxies(), f.Mode, f.namesStruckVoter); text != "" {
-		k.Warn("election.proxy", "struck_voters", "%s", text)
+		ch.Warn("election.proxy", "struck_voters", "%s", text)
 	}
 	was := cmp.Or(before.Voters, h.roll.Voters)
-	k.form.Voters = was + f.namedRollChange() - before.namedRollChange()
-	if k.form.Voters < 1 {
-		k.Block("election.voters", "struck_voters", "名单上只有 %d 人，这样就没有选民了", was)
+	ch.form.Voters = was + f.namedRollChange() - before.namedRollChange()
+	if ch.form.Voters < 1 {
+		ch.Block("election.voters", "struck_voters", "名单上只有 %d 人，这样就没有选民了", was)
 	}
-	k.derive("voters", k.form.Voters)
-	k.Fine("election.voters", "struck_voters", "名单人数由 %d 人改为 %d 人，选举是否有效按 %[2]d 人计算", was, k.form.Voters)
+	ch.derive("voters", ch.form.Voters)
+	ch.Fine("election.voters", "struck_voters", "名单人数由 %d 人改为 %d 人，选举是否有效按 %[2]d 人计算", was, ch.form.Voters)
 	return nil
 }
 

@@ -12,21 +12,21 @@ import (
 func (h *history) isRollResized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
 // checkRollSize warns of a voter count changed since publication; it blocks one that differs from imported, the roll's size (0: no roll).
-func (k *checker) checkRollSize(h *history, imported int64) {
-	switch f := k.form; {
+func (ch *checker) checkRollSize(h *history, imported int64) {
+	switch f := ch.form; {
 	case !h.isRollResized(f), imported > 0 && f.Voters == imported:
 	case imported > 0:
-		k.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
+		ch.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
 	case f.Voters < 1 || f.Voters > maxVoters:
-		k.checkVoterCount()
+		ch.checkVoterCount()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
-		k.Doubt("election.voters", "voters", "公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
+		ch.Doubt("election.voters", "voters", "公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
 			h.roll.Voters, f.Voters, electing.LawCommittee)
 	case f.Voters < h.roll.Voters:
-		k.Doubt("election.voters", "voters", "名单人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算；除名的人应当在「%[3]s」里逐人写明",
+		ch.Doubt("election.voters", "voters", "名单人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算；除名的人应当在「%[3]s」里逐人写明",
 			h.roll.Voters, f.Voters, CorrectRoll.Title)
 	default:
-		k.Warn("election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
+		ch.Warn("election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
 	}
 }
 
@@ -40,21 +40,21 @@ func (f Form) resizeReason(s State) string {
 
 // reportStruckNominees adds a finding for each nominee struck off the roll, deletes those from mentions in place, and returns the rest.
 // Where all voters vote, the finding blocks a list of candidates, because such a person is no longer a voter; otherwise it warns.
-func (k *checker) reportStruckNominees(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
+func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
 			return false
 		}
 		const code = "election.struck"
 		switch name := electing.WithRollNumber(m.name, *m.no); {
-		case k.form.Mode == rules.AllVoters && k.stage == Final.Name:
-			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, electing.LawCommittee)
-		case k.form.Mode == rules.AllVoters && (k.stage == StandDown.Name || k.stage == EarlyLeave.Name):
-			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他", name, electing.LawCommittee, Disqualify.Title)
-		case k.form.Mode == rules.AllVoters && k.stage == Renomination.Name && !(Form{People: h.standing}).isNominee(m.name, *m.no):
-			k.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, electing.LawCommittee)
+		case ch.form.Mode == rules.AllVoters && ch.stage == Final.Name:
+			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, electing.LawCommittee)
+		case ch.form.Mode == rules.AllVoters && (ch.stage == StandDown.Name || ch.stage == EarlyLeave.Name):
+			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他", name, electing.LawCommittee, Disqualify.Title)
+		case ch.form.Mode == rules.AllVoters && ch.stage == Renomination.Name && !(Form{People: h.standing}).isNominee(m.name, *m.no):
+			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, electing.LawCommittee)
 		default:
-			k.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
+			ch.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
 		}
 		return true
 	})

@@ -15,9 +15,9 @@ func TestAChangedRollHasFromOneToAMillionVoters(t *testing.T) {
 	var h history
 	h.roll.Voters = 1000
 	for voters, level := range map[int64]string{0: "block", 1: "doubt", 1_000_000: "doubt", 1_000_001: "block"} {
-		k := checker{form: Form{Voters: voters}}
-		k.checkRollSize(&h, 0)
-		assertFindings(t, k.Findings, level+" election.voters voters 名单")
+		ch := checker{form: Form{Voters: voters}}
+		ch.checkRollSize(&h, 0)
+		assertFindings(t, ch.Findings, level+" election.voters voters 名单")
 	}
 }
 
@@ -26,9 +26,9 @@ func TestAStruckNomineeIsRefusedOnlyWhereAllVotersVote(t *testing.T) {
 	c := newCase(t).importRoll("").strike("主甲")
 	for _, stage := range []procedure.Stage{Final, StandDown, EarlyLeave, Renomination} {
 		for mode, level := range map[rules.ElectionMode]string{rules.AllVoters: "block", rules.HouseholdReps: "warn"} {
-			k := checker{stage: stage.Name, form: Form{Mode: mode, People: people("主甲")}}
-			require.NoError(t, k.checkAgainstRoll(t.Context(), c, &history{}, "people"))
-			assertFindings(t, k.Findings, level+" election.struck people 主甲")
+			ch := checker{stage: stage.Name, form: Form{Mode: mode, People: people("主甲")}}
+			require.NoError(t, ch.checkAgainstRoll(t.Context(), c, &history{}, "people"))
+			assertFindings(t, ch.Findings, level+" election.struck people 主甲")
 		}
 	}
 }

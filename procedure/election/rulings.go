@@ -147,46 +147,46 @@ func annulmentNumber(rulings electing.Rulings) string {
 
 // checkAnnulledSeats blocks withdrawing or barring a winner whom a ruling has unseated, because a repeated election fills that
 // seat. It also blocks a late reinstatement after such a ruling.
-func (k *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history) error {
-	field, names := "withdrawn", except(k.form.Withdrawn, h.withdrawn)
-	if k.stage == Bar.Name {
-		field, names = "barred", except(k.form.Barred, h.recorded.Barred)
+func (ch *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history) error {
+	field, names := "withdrawn", except(ch.form.Withdrawn, h.withdrawn)
+	if ch.stage == Bar.Name {
+		field, names = "barred", except(ch.form.Barred, h.recorded.Barred)
 	}
-	rulings, err := RulingsOn(ctx, r, k.number)
+	rulings, err := RulingsOn(ctx, r, ch.number)
 	for _, name := range names {
 		if rulings.Unseats(name) {
-			k.Block(codeAnnulled, field, "%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理", name)
+			ch.Block(codeAnnulled, field, "%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理", name)
 		}
 	}
-	if void := annulmentNumber(rulings); void != "" && k.stage == LateLeave.Name && len(k.form.Reinstated) > 0 {
-		k.Block(codeAnnulled, "reinstated", "%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
+	if void := annulmentNumber(rulings); void != "" && ch.stage == LateLeave.Name && len(ch.form.Reinstated) > 0 {
+		ch.Block(codeAnnulled, "reinstated", "%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
 	}
 	return err
 }
 
 // checkWithinTerm blocks moving the election day later, past the end of the sitting committee's term: only the district government
 // postpones a 换届 (四川 art. 6). It only warns unless LateFigure is 1. It skips by-elections and repeated elections.
-func (k *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) error {
-	if k.form.Partial || k.form.Repeats != "" {
+func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) error {
+	if ch.form.Partial || ch.form.Repeats != "" {
 		return nil
 	}
-	ends, err := r.TermEnds(ctx, k.form.Community)
-	if err != nil || ends.IsZero() || !k.form.Day.After(ends) {
+	ends, err := r.TermEnds(ctx, ch.form.Community)
+	if err != nil || ends.IsZero() || !ch.form.Day.After(ends) {
 		return err
 	}
-	filed, err := r.Filed(ctx, k.number)
+	filed, err := r.Filed(ctx, ch.number)
 	if err != nil || filed == nil {
 		return err
 	}
 	before, err := Parse(filed.Form)
-	if err != nil || !k.form.Day.After(before.Day) {
+	if err != nil || !ch.form.Day.After(before.Day) {
 		return err
 	}
-	report := k.Warn
-	if k.figures[LateFigure] == 1 {
-		report = k.Block
+	report := ch.Warn
+	if ch.figures[LateFigure] == 1 {
+		report = ch.Block
 	}
 	report("election.after_term", "day", "现任居民委员会的任期到%s届满，选举日晚于这一天就是延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期不对的，请在「各社区任期」里更正",
-		ends.Long(), k.sources.Cite(LateFigure))
+		ends.Long(), ch.sources.Cite(LateFigure))
 	return nil
 }

@@ -35,12 +35,12 @@ func TestWithinTerm_OnlyTheLocalLawRefusesADayAfterTheTerm(t *testing.T) {
 	} {
 		day, err := calendar.ParseDate(row.day)
 		require.NoError(t, err)
-		k := checker{form: Form{Day: day}, figures: map[string]int64{LateFigure: row.forbidden}}
+		ch := checker{form: Form{Day: day}, figures: map[string]int64{LateFigure: row.forbidden}}
 		if consult := rulesByStage[row.stage].consult; consult != nil {
-			require.NoError(t, consult(&k, t.Context(), endingTerm{}, nil))
+			require.NoError(t, consult(&ch, t.Context(), endingTerm{}, nil))
 		}
 		var got procedure.Weight
-		for _, f := range k.Findings {
+		for _, f := range ch.Findings {
 			got = f.Level
 		}
 		require.Equal(t, row.want, got, row)

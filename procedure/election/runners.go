@@ -31,49 +31,49 @@ func (c *tally) listRunnersUp(left []string) (all []Runner) {
 
 // applyDeclines proposes a second ballot's runners-up as "runners", and withdraws those who decline (art. 19, 四川 art. 35). It blocks
 // a name that is no runner-up, and warns of staff among the candidates and of too few candidates.
-func (k *checker) applyDeclines(h *history) {
-	k.derive("runners", nil)
+func (ch *checker) applyDeclines(h *history) {
+	ch.derive("runners", nil)
 	if h.last == nil {
 		return
 	}
-	left := slices.Concat(h.withdrawn, k.form.stillUnfit())
+	left := slices.Concat(h.withdrawn, ch.form.stillUnfit())
 	runners := h.last.listRunnersUp(left)
 	if len(runners) > 0 {
-		k.propose("runners", runners)
+		ch.propose("runners", runners)
 	}
 	var declined []string
-	for _, r := range k.form.Runners {
+	for _, r := range ch.form.Runners {
 		switch {
 		case !slices.ContainsFunc(runners, func(o Runner) bool { return electing.HasName([]string{o.Name}, r.Name) }) && !electing.HasName(left, r.Name):
-			k.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名", r.Name)
+			ch.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名", r.Name)
 		case r.Declines:
 			declined = union(declined, r.Name)
 		}
 	}
 	if len(declined) > 0 {
-		k.setLeavers(except(union(h.withdrawn, declined...), k.form.Died))
+		ch.setLeavers(except(union(h.withdrawn, declined...), ch.form.Died))
 	}
-	next := h.last.nextContests(k.form)
+	next := h.last.nextContests(ch.form)
 	for _, c := range next {
-		k.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
+		ch.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
 	}
 	isWomanIn := func(c rules.Contest) bool {
-		return c.Office == rules.WomanMember || slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female && p.isAmong(c.Candidates) })
+		return c.Office == rules.WomanMember || slices.ContainsFunc(ch.form.People, func(p Person) bool { return p.Sex == female && p.isAmong(c.Candidates) })
 	}
 	if note := h.last.missingWomanNote(); note != "" && !slices.ContainsFunc(next, isWomanIn) {
-		k.Warn("election.woman", "runners", "%s这次的候选人里也没有妇女，宜先补充提名", note)
+		ch.Warn("election.woman", "runners", "%s这次的候选人里也没有妇女，宜先补充提名", note)
 	}
-	if names := k.form.staffAmong(next); len(names) > 0 {
-		k.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
-			strings.Join(names, "、"), k.sources.Cite(provisionStaff))
+	if names := ch.form.staffAmong(next); len(names) > 0 {
+		ch.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
+			strings.Join(names, "、"), ch.sources.Cite(provisionStaff))
 	}
-	if h.leavesTooFewAtArranging(k.form) {
+	if h.leavesTooFewAtArranging(ch.form) {
 		cause := "有人取消资格"
 		if len(declined) > 0 {
 			cause = strings.Join(declined, "、") + "不再参选"
 		}
-		k.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", cause)
-		k.next = "下一步：补充提名，街道审查以后再公布日期。"
+		ch.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", cause)
+		ch.next = "下一步：补充提名，街道审查以后再公布日期。"
 	}
 }
 

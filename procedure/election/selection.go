@@ -45,60 +45,60 @@ func ComputedFields() []string {
 }
 
 // derive sets the value that a field will have in the stored form; nil removes the field.
-func (k *checker) derive(field string, value any) {
-	if k.derived == nil {
-		k.derived = map[string]any{}
+func (ch *checker) derive(field string, value any) {
+	if ch.derived == nil {
+		ch.derived = map[string]any{}
 	}
-	k.derived[field] = value
+	ch.derived[field] = value
 }
 
 // deriveList sets a list field of the stored form, or removes the field if the list is empty.
-func deriveList[T any](k *checker, field string, list []T) {
-	k.derive(field, nil)
+func deriveList[T any](ch *checker, field string, list []T) {
+	ch.derive(field, nil)
 	if len(list) > 0 {
-		k.derive(field, list)
+		ch.derive(field, list)
 	}
 }
 
-// propose records a suggested value for a form field in k.proposed. It does not change the form.
-func (k *checker) propose(field string, value any) {
-	if k.proposed == nil {
-		k.proposed = map[string]any{}
+// propose records a suggested value for a form field in ch.proposed. It does not change the form.
+func (ch *checker) propose(field string, value any) {
+	if ch.proposed == nil {
+		ch.proposed = map[string]any{}
 	}
-	k.proposed[field] = value
+	ch.proposed[field] = value
 }
 
 // setPeople replaces the list of people, in the form that is checked and in the stored one.
-func (k *checker) setPeople(people []Person) {
+func (ch *checker) setPeople(people []Person) {
 	people = slices.Clone(people)
 	for i, p := range people {
 		people[i].Name, people[i].Typed = p.typedName(), ""
 	}
-	k.derive("people", people)
-	k.form.People = slices.Clone(people)
-	k.form.Normalize()
+	ch.derive("people", people)
+	ch.form.People = slices.Clone(people)
+	ch.form.Normalize()
 }
 
 // filterPeople removes the people for whom keep is false. Leavers stay, so that their namesakes keep their numbers.
-func (k *checker) filterPeople(keep func(Person) bool) {
-	out := slices.DeleteFunc(slices.Clone(k.form.People), keep)
-	k.setPeople(slices.DeleteFunc(slices.Clone(k.form.entered), func(p Person) bool { return indexOfPerson(out, p) >= 0 }))
+func (ch *checker) filterPeople(keep func(Person) bool) {
+	out := slices.DeleteFunc(slices.Clone(ch.form.People), keep)
+	ch.setPeople(slices.DeleteFunc(slices.Clone(ch.form.entered), func(p Person) bool { return indexOfPerson(out, p) >= 0 }))
 }
 
 // fillPeople copies the recorded list of people into a form that omits it, at a stage where votes determine the list.
-func (k *checker) fillPeople(h *history) {
-	if len(k.form.entered) == 0 && h.votesDecideList(k.stage) {
-		k.setPeople(h.recorded.entered)
+func (ch *checker) fillPeople(h *history) {
+	if len(ch.form.entered) == 0 && h.votesDecideList(ch.stage) {
+		ch.setPeople(h.recorded.entered)
 	}
 }
 
-func (k *checker) clearVettingDecisions(*history) { k.derive("checks", nil) }
+func (ch *checker) clearVettingDecisions(*history) { ch.derive("checks", nil) }
 
 // warnIfNoWoman warns of a list without a woman (art. 8), unless a ballot was already valid or a by-election needs none.
-func (k *checker) warnIfNoWoman(h *history) {
-	woman := slices.ContainsFunc(k.form.People, func(p Person) bool { return p.Sex == female })
-	if !woman && len(k.form.People) > 0 && !h.decided && (!k.form.Partial || k.form.needsWoman()) {
-		k.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", electing.LawCommittee)
+func (ch *checker) warnIfNoWoman(h *history) {
+	woman := slices.ContainsFunc(ch.form.People, func(p Person) bool { return p.Sex == female })
+	if !woman && len(ch.form.People) > 0 && !h.decided && (!ch.form.Partial || ch.form.needsWoman()) {
+		ch.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", electing.LawCommittee)
 	}
 }
 

@@ -190,8 +190,8 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	if IsIncident(stage) {
 		return f.Decided.Notices(answer)
 	}
-	if n, has := f.AmendmentNotice(stage); has && answer == procedure.Submit {
-		return []procedure.Posted{n}
+	if notice, has := f.AmendmentNotice(stage); has && answer == procedure.Submit {
+		return []procedure.Posted{notice}
 	}
 	due := f.NoticesAfter(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {

@@ -27,29 +27,29 @@ func (f Form) quotaNote() string {
 }
 
 // checkAgainstSitting checks a nominee against the sitting members, the women's quota and the recorded deaths.
-func (k *checker) checkAgainstSitting(p Person) {
-	if k.form.isOnlySeatForWoman() && p.Sex == "male" {
-		k.Block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, electing.LawCommittee)
+func (ch *checker) checkAgainstSitting(p Person) {
+	if ch.form.isOnlySeatForWoman() && p.Sex == "male" {
+		ch.Block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, electing.LawCommittee)
 	}
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
-	if p.isAmong(k.form.Deceased) {
+	if p.isAmong(ch.form.Deceased) {
 		mistake := ""
-		if k.form.Repeats != "" {
+		if ch.form.Repeats != "" {
 			mistake = "原来的选举里登记错了的，请在“登记错了，撤销”里选他。"
 		}
-		k.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s%s", p.Name, mistake, namesake)
+		ch.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s%s", p.Name, mistake, namesake)
 	}
 	offices := rules.CommitteeOffices()
-	for _, m := range k.form.Sitting {
+	for _, m := range ch.form.Sitting {
 		switch {
-		case k.form.declaredRelativeOf(p) == m.Name:
-			k.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, electing.LawCommittee)
+		case ch.form.declaredRelativeOf(p) == m.Name:
+			ch.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, electing.LawCommittee)
 		case !p.isAmong([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):
-			k.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
-				p.Name, m.Office.Label(), p.Office.Label(), k.figures["committee_least"])
+			ch.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
+				p.Name, m.Office.Label(), p.Office.Label(), ch.figures["committee_least"])
 		default:
-			k.Block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s", p.Name, m.Office.Label(), p.Office.Label(), electing.LawCommittee, namesake)
+			ch.Block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s", p.Name, m.Office.Label(), p.Office.Label(), electing.LawCommittee, namesake)
 		}
 	}
 }

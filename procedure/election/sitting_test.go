@@ -35,9 +35,9 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 			t.Parallel()
 			p := tc.nominee
 			p.Office, p.Sex, p.By = cmp.Or(p.Office, rules.Member), cmp.Or(p.Sex, female), ByParty
-			k := checker{form: tc.form}
-			k.checkNominees([]Person{p})
-			assertFindings(t, k.Findings, tc.want...)
+			ch := checker{form: tc.form}
+			ch.checkNominees([]Person{p})
+			assertFindings(t, ch.Findings, tc.want...)
 		})
 	}
 	assert.Contains(t, one.noticeBody(procedure.Posted{What: NoticeDay}, State{}).String(), "这个名额是妇女名额")
@@ -57,11 +57,11 @@ func TestRepeat_ADeathBarsUntilItIsTakenBack(t *testing.T) {
 		"without the nominee": {reinstated: "副乙", nominees: "", want: []string{"block election.reinstated people 加进名单", "warn election.reinstated reinstated 副乙"}},
 		"of somebody alive":   {reinstated: "副甲", nominees: "副甲", want: []string{"block election.reinstated reinstated 不用撤销"}},
 	} {
-		k := checker{stage: Nomination.Name, form: Form{People: people(tc.nominees), Deceased: list("副乙")}}
-		k.form.Reinstated = list(tc.reinstated)
-		k.correctDeaths(&history{diedBefore: list("副乙")})
-		assertFindings(t, k.Findings, tc.want...)
-		assert.Equal(t, except(list("副乙"), list(tc.reinstated)), k.form.Deceased, name)
+		ch := checker{stage: Nomination.Name, form: Form{People: people(tc.nominees), Deceased: list("副乙")}}
+		ch.form.Reinstated = list(tc.reinstated)
+		ch.correctDeaths(&history{diedBefore: list("副乙")})
+		assertFindings(t, ch.Findings, tc.want...)
+		assert.Equal(t, except(list("副乙"), list(tc.reinstated)), ch.form.Deceased, name)
 	}
 }
 

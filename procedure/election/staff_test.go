@@ -11,11 +11,11 @@ import (
 
 func TestStaffWithANamesakeOnTheRollAreNumbered(t *testing.T) {
 	t.Parallel()
-	k := &checker{}
-	k.form.Staff = []Staffer{{Name: "周丽", No: "00001", Duty: Counter}, {Name: "李明", No: "00003", Duty: Counter}}
-	k.noteNamesakes(electing.IndexRoll([]electing.RollLine{{No: "00001", Name: "周丽"}, {No: "00002", Name: "李明"}, {No: "00003", Name: "李明"}}))
-	k.form.Namesakes, _ = k.derived["namesakes"].([]string)
-	require.Equal(t, []string{"周丽", "李明（00003）"}, k.form.staffWithDuty(Counter))
+	ch := &checker{}
+	ch.form.Staff = []Staffer{{Name: "周丽", No: "00001", Duty: Counter}, {Name: "李明", No: "00003", Duty: Counter}}
+	ch.noteNamesakes(electing.IndexRoll([]electing.RollLine{{No: "00001", Name: "周丽"}, {No: "00002", Name: "李明"}, {No: "00003", Name: "李明"}}))
+	ch.form.Namesakes, _ = ch.derived["namesakes"].([]string)
+	require.Equal(t, []string{"周丽", "李明（00003）"}, ch.form.staffWithDuty(Counter))
 }
 
 func TestStaffWhoStandByWriteInVotesAreNamed(t *testing.T) {

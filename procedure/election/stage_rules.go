@@ -100,41 +100,41 @@ var rulesByStage = map[string]stageRules{
 	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyCheck{(*checker).checkSupervisorsIndependent}},
 }
 
-// run applies the stage's rules to k.form, and checks it against the roll and the plan. If s.deriveOnly or k.unsettled, it only derives.
-func (s stageRules) run(ctx context.Context, r Records, k *checker, h *history) error {
+// run applies the stage's rules to ch.form, and checks it against the roll and the plan. If s.deriveOnly or ch.unsettled, it only derives.
+func (s stageRules) run(ctx context.Context, r Records, ch *checker, h *history) error {
 	if s.load != nil {
-		if err := s.load(k, ctx, r, h); err != nil {
+		if err := s.load(ch, ctx, r, h); err != nil {
 			return err
 		}
 	}
 	for _, derive := range s.derive {
-		derive(k, h)
+		derive(ch, h)
 	}
-	if s.deriveOnly || k.unsettled {
+	if s.deriveOnly || ch.unsettled {
 		return nil
 	}
-	if err := s.checkForm(ctx, r, k, h); err != nil {
+	if err := s.checkForm(ctx, r, ch, h); err != nil {
 		return err
 	}
 	if s.movesDay {
-		return k.checkMovedDay(h)
+		return ch.checkMovedDay(h)
 	}
-	return k.checkRemainingDays(h)
+	return ch.checkRemainingDays(h)
 }
 
-// checkForm checks k.form against the roll, the history and other records.
-func (s stageRules) checkForm(ctx context.Context, r Records, k *checker, h *history) error {
-	if err := k.checkAgainstRoll(ctx, r, h, s.list); err != nil {
+// checkForm checks ch.form against the roll, the history and other records.
+func (s stageRules) checkForm(ctx context.Context, r Records, ch *checker, h *history) error {
+	if err := ch.checkAgainstRoll(ctx, r, h, s.list); err != nil {
 		return err
 	}
 	if s.alone != nil {
-		s.alone(k)
+		s.alone(ch)
 	}
 	for _, check := range s.checks {
-		check(k, h)
+		check(ch, h)
 	}
 	if s.consult == nil {
 		return nil
 	}
-	return s.consult(k, ctx, r, h)
+	return s.consult(ch, ctx, r, h)
 }

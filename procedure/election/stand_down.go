@@ -34,33 +34,33 @@ func withoutOpinion(options []procedure.Option) []procedure.Option {
 }
 
 // refuseDuringTieBreak blocks a withdrawal before a ballot among those with equal votes, where nobody can step in.
-func (k *checker) refuseDuringTieBreak(h *history) {
-	if !k.form.Has(WithdrawalsByTask) && h.voting && h.last != nil && h.last.Result.Next == rules.NextRevote {
-		k.Block("election.withdrawn", "withdrawn", "这次只在得票相同的人之间投票，不再递补：请办理「%s」", LateLeave.Title)
+func (ch *checker) refuseDuringTieBreak(h *history) {
+	if !ch.form.Has(WithdrawalsByTask) && h.voting && h.last != nil && h.last.Result.Next == rules.NextRevote {
+		ch.Block("election.withdrawn", "withdrawn", "这次只在得票相同的人之间投票，不再递补：请办理「%s」", LateLeave.Title)
 	}
 }
 
 // checkRemainingCandidates blocks a form in which nobody leaves or is reinstated, and runs checkContests, allowing too few candidates.
-func (k *checker) checkRemainingCandidates() {
-	k.checkNames("withdrawn", "退出的候选人", k.form.Withdrawn, 0, 60)
-	if len(k.form.Withdrawn)+len(k.form.Reinstated) == 0 {
-		k.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
+func (ch *checker) checkRemainingCandidates() {
+	ch.checkNames("withdrawn", "退出的候选人", ch.form.Withdrawn, 0, 60)
+	if len(ch.form.Withdrawn)+len(ch.form.Reinstated) == 0 {
+		ch.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
 	}
-	k.checkContests(anyFewer)
+	ch.checkContests(anyFewer)
 }
 
 // checkWithdrawals compares the form with the previous candidates: each missing one must be withdrawn, each new one a vetted nominee
 // for the office. It also blocks a winner or non-candidate as leaver, calls checkShortage, and warns of reprinting ballots.
-func (k *checker) checkWithdrawals(h *history) {
-	f, free := k.form, map[rules.Office]int{}
+func (ch *checker) checkWithdrawals(h *history) {
+	f, free := ch.form, map[rules.Office]int{}
 	for _, p := range h.standing {
 		switch {
 		case !p.isAmong(f.Withdrawn):
 			if indexOfPerson(f.People, p) < 0 {
-				k.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
+				ch.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 			}
 		case electing.HasName(h.last.winners(), p.Name):
-			k.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」", p.Name, LateLeave.Title)
+			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」", p.Name, LateLeave.Title)
 			return
 		default:
 			free[p.Office]++
@@ -75,51 +75,51 @@ func (k *checker) checkWithdrawals(h *history) {
 	})
 	if len(free) == 0 && len(unknown) == 0 && len(f.Reinstated) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
 		if unknown = except(f.Withdrawn, h.withdrawn); len(unknown) == 0 && len(f.Withdrawn) > 0 {
-			k.Block("election.withdrawn", "withdrawn", "没有新的变动：%s此前已经登记。又有人退出或者去世的，请勾选他；没有的，不用办理", strings.Join(f.Withdrawn, "、"))
+			ch.Block("election.withdrawn", "withdrawn", "没有新的变动：%s此前已经登记。又有人退出或者去世的，请勾选他；没有的，不用办理", strings.Join(f.Withdrawn, "、"))
 		}
 	}
 	if len(unknown) > 0 {
-		k.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"),
+		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s", strings.Join(unknown, "、"),
 			strings.TrimSuffix(joinNames(h.standing)+"。"+h.restoreHint(), "。"))
 	}
 	for _, p := range f.People {
 		if at := indexOfPerson(h.standing, p); at >= 0 {
-			k.checkUnchanged(p, h.standing[at], "这里不能更改")
+			ch.checkUnchanged(p, h.standing[at], "这里不能更改")
 			continue
 		}
 		free[p.Office]--
-		k.checkSuccessor(h, p, free[p.Office] >= 0)
+		ch.checkSuccessor(h, p, free[p.Office] >= 0)
 	}
-	k.checkShortage(h)
-	if k.stage == EarlyLeave.Name {
-		k.Warn("election.reprint", "withdrawn", "提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
+	ch.checkShortage(h)
+	if ch.stage == EarlyLeave.Name {
+		ch.Warn("election.reprint", "withdrawn", "提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
 		return
 	}
 	poll, move := f.Day, MoveDay.Title
 	if h.voting {
 		poll, move = f.Next, MoveNext.Title
 	}
-	if days := k.figures[StandDownFigure]; int64(k.today.DaysUntil(poll)) < days {
-		k.Warn("election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」", days, move)
+	if days := ch.figures[StandDownFigure]; int64(ch.today.DaysUntil(poll)) < days {
+		ch.Warn("election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」", days, move)
 	}
 }
 
 // checkSuccessor blocks p as a replacement unless p is vetted for the office, has not left, and a withdrawal has left a place (free).
-func (k *checker) checkSuccessor(h *history, p Person, free bool) {
+func (ch *checker) checkSuccessor(h *history, p Person, free bool) {
 	switch at := indexOfPerson(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
-		k.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), electing.LawCommittee)
+		ch.Block("election.successor", "people", "%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名", p.Name, p.Office.Label(), electing.LawCommittee)
 	case p.isAmong(h.withdrawn):
-		k.Block("election.successor", "people", "%s已经退出，不能递补。登记错了的，请在“登记错了，撤销”里选他", p.Name)
+		ch.Block("election.successor", "people", "%s已经退出，不能递补。登记错了的，请在“登记错了，撤销”里选他", p.Name)
 	case !free:
-		k.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
-	case !k.form.isOnNextBallot(h.last, p):
-		k.Block("election.successor", "people", "再次投票沿用上一次的候选人，人数不够才递补：%s不会列入选票，请从候选人里去掉他", p.Name)
+		ch.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
+	case !ch.form.isOnNextBallot(h.last, p):
+		ch.Block("election.successor", "people", "再次投票沿用上一次的候选人，人数不够才递补：%s不会列入选票，请从候选人里去掉他", p.Name)
 	default:
-		k.checkUnchanged(p, h.vetted[at], "这里不能更改")
-		k.checkNotStaffOrProxy(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
-		if _, ranked := k.form.rankOf(p); !ranked {
-			k.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
+		ch.checkUnchanged(p, h.vetted[at], "这里不能更改")
+		ch.checkNotStaffOrProxy(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
+		if _, ranked := ch.form.rankOf(p); !ranked {
+			ch.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
 		}
 	}
 }
@@ -131,28 +131,28 @@ func (f Form) isOnNextBallot(last *tally, p Person) bool {
 
 // checkShortage blocks a list with too few candidates for an office while a reserve could be promoted. Without a reserve, or after a
 // valid ballot, it only warns that a further nomination follows (四川 art. 23).
-func (k *checker) checkShortage(h *history) {
+func (ch *checker) checkShortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it
 		limit = "。投票日以前没有办完的，那天不投票，另定日期"
 	}
 	if h.decided {
-		k.warnOfFewCandidates(h)
-		if h.leavesTooFew(k.form) {
-			k.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s", limit)
+		ch.warnOfFewCandidates(h)
+		if h.leavesTooFew(ch.form) {
+			ch.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s", limit)
 		}
 		return
 	}
-	for _, c := range k.form.contests() {
+	for _, c := range ch.form.contests() {
 		if !c.Short() {
 			continue
 		}
-		if next := k.reserves(h, c.Office); len(next) > 0 {
-			k.Block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
+		if next := ch.reserves(h, c.Office); len(next) > 0 {
+			ch.Block(rules.CodeElection, "people", "%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
 				c.Office.Label(), c.Seats, len(c.Candidates), electing.LawCommittee, joinNames(next))
 			continue
 		}
-		k.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）%s",
-			c.Office.Label(), c.Seats, len(c.Candidates), k.sources.Cite(provisionRenomination), limit)
+		ch.Warn("election.renomination", "people", "%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）%s",
+			c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination), limit)
 	}
 }

@@ -42,14 +42,14 @@ func TestStandDown(t *testing.T) {
 			t.Parallel()
 			f := Form{Day: day(t, "2026-11-22"), Chairs: 1, Vices: 1, Members: 3, Mode: rules.AllVoters, Voters: 2400, People: tc.people, Withdrawn: tc.withdrawn}
 			f.Normalize()
-			k := checker{form: f, stage: StandDown.Name, figures: figures, today: calendar.Date{Year: 2026, Month: 11, Day: 18}}
-			k.checkRemainingCandidates()
-			k.checkWithdrawals(&history{State: State{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")}})
+			ch := checker{form: f, stage: StandDown.Name, figures: figures, today: calendar.Date{Year: 2026, Month: 11, Day: 18}}
+			ch.checkRemainingCandidates()
+			ch.checkWithdrawals(&history{State: State{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")}})
 			var codes []string
-			for _, found := range k.Findings {
+			for _, found := range ch.Findings {
 				codes = append(codes, found.Code)
 			}
-			require.Equal(t, tc.codes, codes, "%v", k.Findings)
+			require.Equal(t, tc.codes, codes, "%v", ch.Findings)
 		})
 	}
 }
@@ -59,7 +59,7 @@ func TestPreselectionWithoutVotesDropsTheRanking(t *testing.T) {
 	t.Parallel()
 	f, chair := whole(t), PreVotes{Name: "甲", Office: rules.Chair}
 	f.Ranking = []PreVotes{chair, {Name: "戊", Office: rules.Member}}
-	k := checker{form: f, figures: pack(t).Values()}
-	k.applyPreselection(&history{State: State{standing: candidates("戊", "己", "庚", "辛", "壬", "癸", "子")}})
-	require.Equal(t, map[string]any{"ranking": []PreVotes{chair}, "pre_votes": nil, "pre_issued": nil, "pre_returned": nil}, k.derived)
+	ch := checker{form: f, figures: pack(t).Values()}
+	ch.applyPreselection(&history{State: State{standing: candidates("戊", "己", "庚", "辛", "壬", "癸", "子")}})
+	require.Equal(t, map[string]any{"ranking": []PreVotes{chair}, "pre_votes": nil, "pre_issued": nil, "pre_returned": nil}, ch.derived)
 }

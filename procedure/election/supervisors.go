@@ -8,25 +8,25 @@ import (
 )
 
 // checkSupervisorsIndependent refuses winners and their declared close relatives as supervisors (art. 36).
-func (k *checker) checkSupervisorsIndependent(h *history) {
+func (ch *checker) checkSupervisorsIndependent(h *history) {
 	const remedy = "请另行推选；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	elected := h.last.winners()
-	list, _ := k.form.Election(k.figures) // the rule plays no part
-	for _, typed := range k.form.Supervisors {
+	list, _ := ch.form.Election(ch.figures) // the rule plays no part
+	for _, typed := range ch.form.Supervisors {
 		name := typed
-		if at := slices.IndexFunc(k.form.People, func(p Person) bool { return p.isAmong([]string{typed}) }); at >= 0 {
-			name = k.form.People[at].Name
+		if at := slices.IndexFunc(ch.form.People, func(p Person) bool { return p.isAmong([]string{typed}) }); at >= 0 {
+			name = ch.form.People[at].Name
 		}
 		related := slices.ContainsFunc(list.Relatives, func(pair [2]string) bool {
 			return electing.HasName(pair[:], name) && (electing.HasName(elected, pair[0]) || electing.HasName(elected, pair[1]))
 		})
 		switch {
 		case electing.HasName(elected, name):
-			k.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
+			ch.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
 		case related:
-			k.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
+			ch.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
 		case slices.ContainsFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }):
-			k.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, electing.LawCommittee)
+			ch.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, electing.LawCommittee)
 		}
 	}
 }

@@ -131,10 +131,10 @@ func declareVersion(p *procedure.Procedure) {
 }
 
 // blockOrDoubt blocks the form. With FaultsAreDoubts it accepts it, and shows the finding to the street as a doubt.
-func (k *checker) blockOrDoubt(code, field, format string, args ...any) {
-	if k.form.Has(FaultsAreDoubts) {
-		k.Doubt(code, field, format, args...)
+func (ch *checker) blockOrDoubt(code, field, format string, args ...any) {
+	if ch.form.Has(FaultsAreDoubts) {
+		ch.Doubt(code, field, format, args...)
 		return
 	}
-	k.Block(code, field, format, args...)
+	ch.Block(code, field, format, args...)
 }

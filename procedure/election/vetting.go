@@ -68,15 +68,15 @@ var negativeList = []struct{ key, text, article string }{
 }
 
 // applicableGrounds returns the legal source, by key, of each ground on which a nominee fails here, and a sentence that lists them.
-func (k *checker) applicableGrounds() (sources map[string]string, sentence string) {
+func (ch *checker) applicableGrounds() (sources map[string]string, sentence string) {
 	sources = map[string]string{}
 	var said []string
 	for _, g := range negativeList {
 		switch figure := "ground_" + g.key; {
 		case g.article != "":
 			sources[g.key] = electing.LawCommittee + g.article
-		case k.figures[figure] == 1:
-			sources[g.key] = k.sources.Cite(figure)
+		case ch.figures[figure] == 1:
+			sources[g.key] = ch.sources.Cite(figure)
 		default:
 			continue
 		}
@@ -208,29 +208,29 @@ func (ch *checker) findVettingDecision(checks []Decision, p Person) Decision {
 }
 
 // vetNominees records the decisions on nominees who are not yet vetted for their office, and removes those who fail from the list.
-func (k *checker) vetNominees(h *history) {
-	failed := k.recordVetting(h, slices.DeleteFunc(slices.Clone(k.form.People), func(p Person) bool {
+func (ch *checker) vetNominees(h *history) {
+	failed := ch.recordVetting(h, slices.DeleteFunc(slices.Clone(ch.form.People), func(p Person) bool {
 		at := indexOfPerson(h.vetted, p)
 		return at >= 0 && h.vetted[at].Office == p.Office
 	}))
 	if len(failed) == 0 {
 		return
 	}
-	k.filterPeople(func(p Person) bool { return indexOfPerson(failed, p) < 0 })
+	ch.filterPeople(func(p Person) bool { return indexOfPerson(failed, p) < 0 })
 	then := "其余的人继续"
-	if !h.decided && slices.ContainsFunc(k.form.contests(), rules.Contest.Short) {
+	if !h.decided && slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
 		then = "剩下的人不多于应选名额，选举委员会随即补充提名"
-		k.next = "下一步：选举委员会补充提名，再交街道审查。"
+		ch.next = "下一步：选举委员会补充提名，再交街道审查。"
 	}
-	k.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", joinNames(failed), then)
-	k.warnIfNoWoman(h)
+	ch.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", joinNames(failed), then)
+	ch.warnIfNoWoman(h)
 }
 
 // warnOfEarlierFailures warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
-func (k *checker) warnOfEarlierFailures(h *history) {
-	for _, p := range k.form.People {
-		if _, again := k.form.findVettingFailure(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
-			k.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
+func (ch *checker) warnOfEarlierFailures(h *history) {
+	for _, p := range ch.form.People {
+		if _, again := ch.form.findVettingFailure(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
+			ch.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
 		}
 	}
 }
@@ -241,9 +241,9 @@ func (f Form) unvettedWinners(elected []string) []string {
 }
 
 // vetWriteIns records the decisions on elected write-ins: it adds those who pass to "cleared", and those who fail to "barred".
-func (k *checker) vetWriteIns(h *history) {
+func (ch *checker) vetWriteIns(h *history) {
 	var pending []Person
-	names := k.form.unvettedWinners(h.last.winners())
+	names := ch.form.unvettedWinners(h.last.winners())
 	for _, name := range names {
 		p := Person{Name: name, Office: rules.Member}
 		seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]
@@ -252,13 +252,13 @@ func (k *checker) vetWriteIns(h *history) {
 		}
 		pending = append(pending, p)
 	}
-	void := slicex.Map(k.recordVetting(h, pending), func(p Person) string { return p.Name })
-	if cleared := union(k.form.Cleared, except(names, void)...); len(cleared) > 0 {
-		k.derive("cleared", cleared)
+	void := slicex.Map(ch.recordVetting(h, pending), func(p Person) string { return p.Name })
+	if cleared := union(ch.form.Cleared, except(names, void)...); len(cleared) > 0 {
+		ch.derive("cleared", cleared)
 	}
 	if len(void) > 0 {
-		k.derive("barred", union(k.form.Barred, void...))
-		k.Warn("election.unfit", "checks", "%s不合格：提交以后公告当选无效，重新确定结果。公告不写情形和理由", strings.Join(void, "、"))
+		ch.derive("barred", union(ch.form.Barred, void...))
+		ch.Warn("election.unfit", "checks", "%s不合格：提交以后公告当选无效，重新确定结果。公告不写情形和理由", strings.Join(void, "、"))
 	}
 }
 

@@ -10,19 +10,19 @@ import (
 
 func TestVetting_ALocalGroundNeedsTheDistrictsDocument(t *testing.T) {
 	t.Parallel()
-	vet := func(enabled int64) (failed []Person, k checker) {
-		k = checker{figures: map[string]int64{"ground_defaulter": enabled}, sources: rules.Sources{"ground_defaulter": {Article: "换届工作方案第五条"}}}
-		k.form.Checks = []Decision{{Name: "甲", Result: unfit, Ground: "defaulter", Reason: "法院的函"}}
-		failed = k.recordVetting(&history{}, []Person{{Name: "甲", Office: rules.Member}})
-		return failed, k
+	vet := func(enabled int64) (failed []Person, ch checker) {
+		ch = checker{figures: map[string]int64{"ground_defaulter": enabled}, sources: rules.Sources{"ground_defaulter": {Article: "换届工作方案第五条"}}}
+		ch.form.Checks = []Decision{{Name: "甲", Result: unfit, Ground: "defaulter", Reason: "法院的函"}}
+		failed = ch.recordVetting(&history{}, []Person{{Name: "甲", Office: rules.Member}})
+		return failed, ch
 	}
-	failed, k := vet(0)
+	failed, ch := vet(0)
 	require.Empty(t, failed)
-	require.Equal(t, "election.ground", k.Findings[len(k.Findings)-1].Code)
-	failed, k = vet(1)
+	require.Equal(t, "election.ground", ch.Findings[len(ch.Findings)-1].Code)
+	failed, ch = vet(1)
 	require.Len(t, failed, 1)
-	require.Equal(t, "换届工作方案第五条", k.derived["grounds"].([]Ground)[0].Source)
-	require.Equal(t, []Decision{{Name: "甲", Office: rules.Member, Result: unfit}}, k.derived["checks"])
+	require.Equal(t, "换届工作方案第五条", ch.derived["grounds"].([]Ground)[0].Source)
+	require.Equal(t, []Decision{{Name: "甲", Office: rules.Member, Result: unfit}}, ch.derived["checks"])
 }
 
 func TestAFailedVettingIsNotHeldAgainstANamesakeWithAnotherNumber(t *testing.T) {

@@ -26,8 +26,8 @@ func (d *Definition) omittedBases() (omitted []*procedure.Basis) {
 			omitted = append(omitted, b)
 		}
 	}
-	for i, k := range d.Clocks {
-		add(&d.Clocks[i].Basis, k.Within...)
+	for i, clock := range d.Clocks {
+		add(&d.Clocks[i].Basis, clock.Within...)
 	}
 	for _, l := range d.Lines() {
 		switch {

@@ -71,9 +71,9 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 		}
 	}
 	add(d.Starts)
-	for _, k := range d.Clocks {
-		if k.Late != nil {
-			roles = append(roles, &k.Late.Who.Role)
+	for _, clock := range d.Clocks {
+		if clock.Late != nil {
+			roles = append(roles, &clock.Late.Who.Role)
 		}
 	}
 	for _, l := range d.Lines() {

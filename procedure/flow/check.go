@@ -230,9 +230,9 @@ func (c *checker) checkStructure() {
 	c.checkSchedule()
 	c.at = Flaw{Message: "超期报给谁"}
 	c.checkSuperior(d.Above)
-	for _, k := range d.Clocks {
-		c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
-		c.checkClock(k)
+	for _, clock := range d.Clocks {
+		c.at = Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}
+		c.checkClock(clock)
 	}
 	c.checkList(d.Order, listContext{tasks: 1})
 	c.at = Flaw{}
@@ -242,26 +242,26 @@ func (c *checker) checkStructure() {
 }
 
 // checkClock checks a clock's name, texts, legal basis, periods and the post that is told when it is overdue.
-func (c *checker) checkClock(k Clock) {
-	c.checkName(k.Name)
-	c.requireText(k.Title, "时限的名称", 20)
-	c.checkBasis(k.Basis)
-	c.checkPeriods(k.Within)
-	switch from := c.d.Field(k.From); {
-	case k.From == "":
-	case !c.isDateField(k.From) || len(from.Only) > 0 || c.d.inLane(from.At):
+func (c *checker) checkClock(clock Clock) {
+	c.checkName(clock.Name)
+	c.requireText(clock.Title, "时限的名称", 20)
+	c.checkBasis(clock.Basis)
+	c.checkPeriods(clock.Within)
+	switch from := c.d.Field(clock.From); {
+	case clock.From == "":
+	case !c.isDateField(clock.From) || len(from.Only) > 0 || c.d.inLane(from.At):
 		c.addFlaw("clock.from", "起算的日期须是不保密的日期栏目，不能在同时办理或者按期办理的环节里填")
-	case slices.ContainsFunc(k.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
+	case slices.ContainsFunc(clock.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
 		c.addFlaw("clock.from", "按小时算的时限不能从一个日期起算")
 	}
-	until := c.d.Field(k.Until)
-	if k.Until != "" && (k.From != "" || !c.isDateField(k.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
+	until := c.d.Field(clock.Until)
+	if clock.Until != "" && (clock.From != "" || !c.isDateField(clock.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
 		c.addFlaw("clock.until", "最迟的日期须是发起时选填、不保密的日期栏目；从一个日期起算的时限不能再有它")
 	}
-	c.checkLength(k.Lapses, "失效的说明", 200)
-	if k.Late != nil {
-		c.checkPlacedWho(k.Late.Who)
-		c.requireText(k.Late.Why, "督办的说明", 200)
+	c.checkLength(clock.Lapses, "失效的说明", 200)
+	if clock.Late != nil {
+		c.checkPlacedWho(clock.Late.Who)
+		c.requireText(clock.Late.Why, "督办的说明", 200)
 	}
 }
 

@@ -81,8 +81,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 		out.Sign = procedure.Any
 	}
 	within := s.Within
-	if k := d.Clock(s.On); k != nil {
-		within = k.Within
+	if clock := d.Clock(s.On); clock != nil {
+		within = clock.Within
 	}
 	for _, period := range within { // prefer days for the remaining time: a task due within a day shows its hours anyway
 		if out.Within == nil || out.Within.Unit == calendar.Hour || period.Unit == calendar.Workday {

@@ -107,8 +107,8 @@ func (d *Definition) allTests() []Test {
 	for _, f := range d.Form {
 		all = slices.Concat(all, f.When, f.bandTests())
 	}
-	for _, k := range d.Clocks {
-		for _, p := range k.Within {
+	for _, clock := range d.Clocks {
+		for _, p := range clock.Within {
 			all = append(all, p.When...)
 		}
 	}

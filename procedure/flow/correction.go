@@ -107,65 +107,65 @@ type tracer struct {
 
 // traceCorrection implements procedure.Tracer.
 func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s procedure.Sequel, err error) {
-	c := &tracer{intake: i, Comparison: in}
-	if c.was, c.is, err = c.readBoth(ctx, in.Last.Seq+1); err != nil {
+	tr := &tracer{intake: i, Comparison: in}
+	if tr.was, tr.is, err = tr.readBoth(ctx, in.Last.Seq+1); err != nil {
 		return s, err
 	}
-	if !slices.EqualFunc(c.was.sets, c.is.sets, func(a, b storedSet) bool { return a.stage == b.stage && a.set == b.set }) {
+	if !slices.EqualFunc(tr.was.sets, tr.is.sets, func(a, b storedSet) bool { return a.stage == b.stage && a.set == b.set }) {
 		return s, procedure.Conflictf("correction.not_entered", "各单位、各期填写的内容只能更正其中的值，不能增删一行，也不能改它属于哪个单位、哪一期。")
 	}
-	if err := c.compareRouting(ctx); err != nil {
+	if err := tr.compareRouting(ctx); err != nil {
 		return s, err
 	}
-	c.readWaits()
-	if err := c.readFormsAtApproval(ctx); err != nil {
+	tr.readWaits()
+	if err := tr.readFormsAtApproval(ctx); err != nil {
 		return s, err
 	}
-	end := c.traceList(i.Definition.Order, c.answersBefore(in.Last.Seq+1), stretch{})
-	c.was, c.is = c.latest[0], c.latest[1]
-	c.checkEarlierChildren()
-	if c.refusal != nil {
-		return s, c.refusal
+	end := tr.traceList(i.Definition.Order, tr.answersBefore(in.Last.Seq+1), stretch{})
+	tr.was, tr.is = tr.latest[0], tr.latest[1]
+	tr.checkEarlierChildren()
+	if tr.refusal != nil {
+		return s, tr.refusal
 	}
 	s.Section = append([]string{}, end.stages...)
-	c.rework.Notices = end.displays
-	c.rework.Lines = append(c.rework.Lines, end.copies...)
-	if len(c.rework.Stages)+len(c.rework.Notices)+len(c.rework.Lines) > 0 {
-		s.Rework = &c.rework
+	tr.rework.Notices = end.displays
+	tr.rework.Lines = append(tr.rework.Lines, end.copies...)
+	if len(tr.rework.Stages)+len(tr.rework.Notices)+len(tr.rework.Lines) > 0 {
+		s.Rework = &tr.rework
 	}
-	s.Lanes, s.Copies, s.Risk = c.correctedLanes(), c.redraftCopies(), c.describeLapse()
-	if s.Notices, err = c.redraftNotices(ctx); err != nil {
+	s.Lanes, s.Copies, s.Risk = tr.correctedLanes(), tr.redraftCopies(), tr.describeLapse()
+	if s.Notices, err = tr.redraftNotices(ctx); err != nil {
 		return s, err
 	}
-	if s.Letters, err = c.redraftLetters(ctx); err != nil {
+	if s.Letters, err = tr.redraftLetters(ctx); err != nil {
 		return s, err
 	}
-	if s.Rework != nil && c.Closing == nil {
-		c.withdrawPapers(&s)
+	if s.Rework != nil && tr.Closing == nil {
+		tr.withdrawPapers(&s)
 	}
 	return s, nil
 }
 
-// readFormsAtApproval sets c.was and c.is to the forms with which the execution began, if fields may have been updated since. The lines
+// readFormsAtApproval sets tr.was and tr.is to the forms with which the execution began, if fields may have been updated since. The lines
 // before it have read those.
-func (c *tracer) readFormsAtApproval(ctx context.Context) (err error) {
-	c.latest = [2]storedForm{c.was, c.is}
-	i := slices.IndexFunc(c.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
-	if i >= 0 && c.Definition.takesChanges() {
-		c.was, c.is, err = c.readBoth(ctx, c.Was[i].Seq)
+func (tr *tracer) readFormsAtApproval(ctx context.Context) (err error) {
+	tr.latest = [2]storedForm{tr.was, tr.is}
+	i := slices.IndexFunc(tr.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
+	if i >= 0 && tr.Definition.takesChanges() {
+		tr.was, tr.is, err = tr.readBoth(ctx, tr.Was[i].Seq)
 	}
 	return err
 }
 
 // describeLapse returns a warning if the correction moves the start or changes the period of a clock that ends the case, or "".
-func (c *tracer) describeLapse() string {
-	was, is := c.was.values, c.is.values
-	for _, k := range c.Definition.Clocks {
-		if k.Lapses == "" || c.Closing != nil {
+func (tr *tracer) describeLapse() string {
+	was, is := tr.was.values, tr.is.values
+	for _, clock := range tr.Definition.Clocks {
+		if clock.Lapses == "" || tr.Closing != nil {
 			continue
 		}
-		if differIn(was, is, k.From) || differIn(was, is, k.Until) || was.Period(k.Within).Length() != is.Period(k.Within).Length() {
-			return "「" + k.Title + "」要重新计算；算下来已经超期的，办件随即失效"
+		if differIn(was, is, clock.From) || differIn(was, is, clock.Until) || was.Period(clock.Within).Length() != is.Period(clock.Within).Length() {
+			return "「" + clock.Title + "」要重新计算；算下来已经超期的，办件随即失效"
 		}
 	}
 	return ""
@@ -185,26 +185,26 @@ type storedSet struct {
 }
 
 // readBoth returns the form that was in force before an event, with the slip and without it.
-func (c *tracer) readBoth(ctx context.Context, seq int64) (was, is storedForm, err error) {
-	if was, err = c.readStored(ctx, procedure.FormBefore(c.Was, seq)); err != nil {
+func (tr *tracer) readBoth(ctx context.Context, seq int64) (was, is storedForm, err error) {
+	if was, err = tr.readStored(ctx, procedure.FormBefore(tr.Was, seq)); err != nil {
 		return was, is, err
 	}
-	is, err = c.readStored(ctx, procedure.FormBefore(c.Is, seq))
+	is, err = tr.readStored(ctx, procedure.FormBefore(tr.Is, seq))
 	return was, is, err
 }
 
 // readStored returns all values of a stored form, with their display texts. It validates and computes nothing.
-func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out storedForm, err error) {
-	d := c.Definition
+func (tr *tracer) readStored(ctx context.Context, raw json.RawMessage) (out storedForm, err error) {
+	d := tr.Definition
 	var form map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return out, err
 	}
-	if out.values, err = c.readValues(ctx, d.Form, form); err != nil {
+	if out.values, err = tr.readValues(ctx, d.Form, form); err != nil {
 		return out, err
 	}
-	filed := calendar.DateOf(c.Filer.Filed)
-	filer, err := c.readFiler(ctx, applicantOf(c.Filer), filed)
+	filed := calendar.DateOf(tr.Filer.Filed)
+	filer, err := tr.readFiler(ctx, applicantOf(tr.Filer), filed)
 	if err != nil {
 		return out, err
 	}
@@ -213,7 +213,7 @@ func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out store
 		var rows []map[string]json.RawMessage
 		_ = json.Unmarshal(form[table.Name], &rows) // an absent table has no rows
 		for _, row := range rows {
-			values, err := c.readValues(ctx, table.Columns, row)
+			values, err := tr.readValues(ctx, table.Columns, row)
 			if err != nil {
 				return out, err
 			}
@@ -225,8 +225,8 @@ func (c *tracer) readStored(ctx context.Context, raw json.RawMessage) (out store
 }
 
 // readValues returns the values that an object has for some fields.
-func (c *tracer) readValues(ctx context.Context, fields []Field, object map[string]json.RawMessage) (Values, error) {
-	r := &formReader{intake: c.intake, who: c.Filer, today: c.Today}
+func (tr *tracer) readValues(ctx context.Context, fields []Field, object map[string]json.RawMessage) (Values, error) {
+	r := &formReader{intake: tr.intake, who: tr.Filer, today: tr.Today}
 	for _, f := range fields {
 		v, err := f.parseValue(object[f.Name])
 		if err != nil || v.Is == "" { // only a form from before a migration can have a value of another type
@@ -295,31 +295,31 @@ func differInUnits(was, is Values, name string) bool {
 }
 
 // compareRouting finds out whether the corrected case concerns other communities or streets, or becomes a complaint.
-func (c *tracer) compareRouting(ctx context.Context) error {
-	d := c.Definition
-	was, is := unitsOf(c.was.values.Get(d.Concerned)), unitsOf(c.is.values.Get(d.Concerned))
-	c.moved = !slices.Equal(was, is) || c.was.values.Hold(d.Discreet) != c.is.values.Hold(d.Discreet)
+func (tr *tracer) compareRouting(ctx context.Context) error {
+	d := tr.Definition
+	was, is := unitsOf(tr.was.values.Get(d.Concerned)), unitsOf(tr.is.values.Get(d.Concerned))
+	tr.moved = !slices.Equal(was, is) || tr.was.values.Hold(d.Discreet) != tr.is.values.Hold(d.Discreet)
 	if slices.Equal(was, is) {
 		return nil
 	}
-	streets, err := c.UnitsAt(ctx, c.Filer.District, procedure.Street)
+	streets, err := tr.UnitsAt(ctx, tr.Filer.District, procedure.Street)
 	if err != nil {
 		return err
 	}
 	for _, street := range streets {
-		own, err := c.CommunitiesOf(ctx, street)
+		own, err := tr.CommunitiesOf(ctx, street)
 		if err != nil {
 			return err
 		}
 		isOwn := func(code string) bool { return code == street || slices.Contains(own, code) }
-		c.streets = c.streets || slices.ContainsFunc(was, isOwn) != slices.ContainsFunc(is, isOwn)
+		tr.streets = tr.streets || slices.ContainsFunc(was, isOwn) != slices.ContainsFunc(is, isOwn)
 	}
 	return nil
 }
 
 // correctedLanes returns the corrected values of the fields that belong to lanes, as far as the workflow knows them.
-func (c *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
-	d := c.Definition
+func (tr *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
+	d := tr.Definition
 	used := d.usedNames()
 	add := func(stage string, set procedure.Set, was, is Values) {
 		own := slices.DeleteFunc(d.Own(stage, is), func(v Value) bool {
@@ -331,30 +331,30 @@ func (c *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
 	}
 	for _, l := range d.Lines() {
 		if l.Ask != nil {
-			add(l.Name, procedure.Set{}, c.was.values, c.is.values)
+			add(l.Name, procedure.Set{}, tr.was.values, tr.is.values)
 		}
 	}
-	for i, row := range c.is.sets {
-		add(row.stage, row.set, c.was.sets[i].values, row.values)
+	for i, row := range tr.is.sets {
+		add(row.stage, row.set, tr.was.sets[i].values, row.values)
 	}
 	return lanes
 }
 
 // answersBefore returns the last answer of each stage and linked case before an event, with the assignees that they name.
-func (c *tracer) answersBefore(seq int64) (known Values) {
+func (tr *tracer) answersBefore(seq int64) (known Values) {
 	learn := func(name string, r Result) {
-		if l := c.Definition.Line(name); l != nil {
+		if l := tr.Definition.Line(name); l != nil {
 			w, _ := Walk{Known: known}.Next([]Line{*l}, r)
 			known = w.Known
 		}
 	}
-	for _, exit := range c.Exits {
+	for _, exit := range tr.Exits {
 		if exit.Seq < seq {
-			learn(exit.Stage, c.resultOf(exit))
+			learn(exit.Stage, tr.resultOf(exit))
 		}
 	}
-	for _, child := range c.Outcomes {
-		l := c.Definition.Line(LineOf(child.Key))
+	for _, child := range tr.Outcomes {
+		l := tr.Definition.Line(LineOf(child.Key))
 		if child.Seq >= seq || child.Outcome == nil || l == nil || l.Open == nil {
 			continue
 		}
@@ -371,8 +371,8 @@ func (c *tracer) answersBefore(seq int64) (known Values) {
 }
 
 // resultOf returns the result with which a stage was left.
-func (c *tracer) resultOf(exit procedure.StageExit) Result {
-	for _, a := range slices.Backward(c.Answers) {
+func (tr *tracer) resultOf(exit procedure.StageExit) Result {
+	for _, a := range slices.Backward(tr.Answers) {
 		if a.Seq < exit.Seq && a.Stage == exit.Stage && a.Answer == exit.Answer {
 			return resultOfAnswer(a.Answered)
 		}

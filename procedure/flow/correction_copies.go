@@ -17,9 +17,9 @@ type requotedCopy struct {
 }
 
 // traceCopy notes a copy that has gone to the wrong unit, and one that quotes a corrected value.
-func (c *tracer) traceCopy(l Line, was, is Values, s *stretch) {
-	d, who := c.Definition, l.Copy.Who
-	if c.isMisaddressed(who, was, is) {
+func (tr *tracer) traceCopy(l Line, was, is Values, s *stretch) {
+	d, who := tr.Definition, l.Copy.Who
+	if tr.isMisaddressed(who, was, is) {
 		s.copies = append(slices.Clip(s.copies), l.Name)
 	}
 	addressed := who.At
@@ -34,7 +34,7 @@ func (c *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 		return outer.line.Each != nil && !slices.Contains(unitsOf(is.Get(outer.line.Each.Of)), is.Get(Unit).Is)
 	}
 	if q.was != q.is && is.Hold(l.When) && !slices.ContainsFunc(d.enclosingLists(l.Name), dropsUnit) {
-		c.requoted = append(c.requoted, q)
+		tr.requoted = append(tr.requoted, q)
 	}
 }
 
@@ -45,10 +45,10 @@ func (q requotedCopy) isFor(to procedure.Holder) bool {
 }
 
 // redraftCopies returns one correction for each recipient of a requoted copy, unless its line is carried out again.
-func (c *tracer) redraftCopies() (all []procedure.Copied) {
-	sent := c.copiesInForce()
-	for _, q := range c.requoted {
-		if c.Closing == nil && slices.Contains(c.rework.Lines, q.line.Name) {
+func (tr *tracer) redraftCopies() (all []procedure.Copied) {
+	sent := tr.copiesInForce()
+	for _, q := range tr.requoted {
+		if tr.Closing == nil && slices.Contains(tr.rework.Lines, q.line.Name) {
 			continue
 		}
 		for _, wrong := range slices.Backward(sent) {
@@ -62,8 +62,8 @@ func (c *tracer) redraftCopies() (all []procedure.Copied) {
 }
 
 // copiesInForce returns the copies that the system has sent, each with the words of its last correction.
-func (c *tracer) copiesInForce() (all []procedure.Copied) {
-	for _, e := range c.Was {
+func (tr *tracer) copiesInForce() (all []procedure.Copied) {
+	for _, e := range tr.Was {
 		var sent procedure.Copied
 		if e.Type != procedure.CaseCopied || !e.Actor.IsSystem() || json.Unmarshal(e.Data, &sent) != nil {
 			continue

@@ -20,14 +20,14 @@ func (n Notice) Draft(name, signer string, values Values) procedure.Posted {
 }
 
 // redraftNotices returns the notices in force that print a corrected value.
-func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
-	d := c.Definition
-	for _, n := range c.Notices {
+func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
+	d := tr.Definition
+	for _, n := range tr.Notices {
 		l := d.Line(n.What)
-		if l == nil || l.Show == nil || !n.Actor.IsSystem() || c.isReplaced(n) {
+		if l == nil || l.Show == nil || !n.Actor.IsSystem() || tr.isReplaced(n) {
 			continue
 		}
-		was, is, err := c.readBoth(ctx, n.Seq)
+		was, is, err := tr.readBoth(ctx, n.Seq)
 		if err != nil {
 			return nil, err
 		}
@@ -35,7 +35,7 @@ func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted,
 			draft := l.Show.Draft(l.Name, "", d.valuesAt(form, l.Name, known))
 			return draft.Title + "\n" + draft.Text
 		}
-		known := c.findLaneOf(n, was.values, func(known Values) string { return write(was, known) })
+		known := tr.findLaneOf(n, was.values, func(known Values) string { return write(was, known) })
 		if before, after := write(was, known), write(is, known); before != after {
 			all = append(all, procedure.Redrafted{Notice: n.Recorded(n.Event), Was: before, Is: after})
 		}
@@ -44,17 +44,17 @@ func (c *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted,
 }
 
 // isReplaced reports whether the line of the notice n has published it again. A line that runs for each unit or period replaces nothing.
-func (c *tracer) isReplaced(n procedure.PostedNotice) bool {
+func (tr *tracer) isReplaced(n procedure.PostedNotice) bool {
 	repeats := func(outer enclosingList) bool { return outer.line.Each != nil || outer.line.Every != nil }
 	isLater := func(o procedure.PostedNotice) bool { return o.What == n.What && o.Seq > n.Seq && o.Actor.IsSystem() }
-	return !slices.ContainsFunc(c.Definition.enclosingLists(n.What), repeats) && slices.ContainsFunc(c.Notices, isLater)
+	return !slices.ContainsFunc(tr.Definition.enclosingLists(n.What), repeats) && slices.ContainsFunc(tr.Notices, isLater)
 }
 
 // findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its event names
 // neither, so they are those with which write comes closest to its text.
-func (c *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(known Values) string) Values {
-	candidates := []Values{c.answersBefore(n.Seq)}
-	for _, outer := range c.Definition.enclosingLists(n.What) {
+func (tr *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(known Values) string) Values {
+	candidates := []Values{tr.answersBefore(n.Seq)}
+	for _, outer := range tr.Definition.enclosingLists(n.What) {
 		var choices Values
 		var wider []Values
 		switch l := outer.line; {
@@ -98,13 +98,13 @@ func countSharedEnds(a, b string) int {
 }
 
 // redraftLetters returns the letters in force that quote a corrected value, with the right values and today's date.
-func (c *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLetter, _ error) {
-	for _, letter := range c.lettersInForce() {
-		was, is, err := c.readBoth(ctx, letter.First)
+func (tr *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLetter, _ error) {
+	for _, letter := range tr.lettersInForce() {
+		was, is, err := tr.readBoth(ctx, letter.First)
 		if err != nil {
 			return nil, err
 		}
-		if c.correctLetter(&letter, was, is) {
+		if tr.correctLetter(&letter, was, is) {
 			all = append(all, letter)
 		}
 	}
@@ -112,9 +112,9 @@ func (c *tracer) redraftLetters(ctx context.Context) (all []procedure.IssuedLett
 }
 
 // lettersInForce returns the letters that are neither replaced nor withdrawn, each with its First set.
-func (c *tracer) lettersInForce() (all []procedure.IssuedLetter) {
+func (tr *tracer) lettersInForce() (all []procedure.IssuedLetter) {
 	var seen []string
-	for _, e := range slices.Backward(c.Was) {
+	for _, e := range slices.Backward(tr.Was) {
 		var letter procedure.IssuedLetter
 		if e.Type != procedure.LetterIssued || json.Unmarshal(e.Data, &letter) != nil || slices.Contains(seen, letter.Line+" "+letter.Subject) {
 			continue
@@ -129,9 +129,9 @@ func (c *tracer) lettersInForce() (all []procedure.IssuedLetter) {
 }
 
 // correctLetter replaces the values of a letter that differ between two forms, and reports whether it quotes any.
-func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm storedForm) bool {
-	d := c.Definition
-	known := c.answersBefore(letter.First).With(d.valuesOfSubject(*letter, isForm.values)...)
+func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm storedForm) bool {
+	d := tr.Definition
+	known := tr.answersBefore(letter.First).With(d.valuesOfSubject(*letter, isForm.values)...)
 	was, is := d.valuesAt(wasForm, letter.Line, known), d.valuesAt(isForm, letter.Line, known)
 	corrected := differIn(was, is, letter.Encloses...)
 	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, variablesIn(l.Issue.Title)...) {
@@ -141,8 +141,8 @@ func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm s
 		f := d.Field(name)
 		switch {
 		case name == CaseToday:
-			letter.Values[name] = c.Today.Long()
-		case c.isCorrectedOpinion(name, letter.First): // its reader takes these from the events
+			letter.Values[name] = tr.Today.Long()
+		case tr.isCorrectedOpinion(name, letter.First): // its reader takes these from the events
 			corrected = true
 		case f == nil || !differIn(was, is, name):
 		case slices.Contains(letter.Private, name) || slices.Contains(letter.Tables, name): // its reader takes these from the form
@@ -155,10 +155,10 @@ func (c *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm s
 }
 
 // isCorrectedOpinion reports whether a variable quotes the opinions of a stage, of which one before an event is being corrected.
-func (c *tracer) isCorrectedOpinion(variable string, before int64) bool {
-	return slices.ContainsFunc(c.Answers, func(a procedure.TaskAnswer) bool {
+func (tr *tracer) isCorrectedOpinion(variable string, before int64) bool {
+	return slices.ContainsFunc(tr.Answers, func(a procedure.TaskAnswer) bool {
 		isCorrected := func(e procedure.Event) bool { return e.Seq == a.Seq && e.Note != a.Note }
-		return variable == a.Stage+"."+procedure.PartOpinion && a.Seq < before && slices.ContainsFunc(c.Is, isCorrected)
+		return variable == a.Stage+"."+procedure.PartOpinion && a.Seq < before && slices.ContainsFunc(tr.Is, isCorrected)
 	})
 }
 

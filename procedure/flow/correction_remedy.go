@@ -10,12 +10,12 @@ import (
 const askOperator = "请运行监控终止本件，按正确的内容重新发起"
 
 // describeFilingAnew returns the remedy for a path that cannot be repeated. It prefers one that needs nobody but the filer.
-func (c *tracer) describeFilingAnew() string {
-	isExecuting := slices.ContainsFunc(c.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
-	switch end := c.Definition.findFilersEnd(); {
-	case c.Closing != nil:
+func (tr *tracer) describeFilingAnew() string {
+	isExecuting := slices.ContainsFunc(tr.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
+	switch end := tr.Definition.findFilersEnd(); {
+	case tr.Closing != nil:
 		return "请按正确的内容重新发起"
-	case !c.Pinned.Initiator.IsStaff():
+	case !tr.Pinned.Initiator.IsStaff():
 		return askOperator
 	case isExecuting && end != nil:
 		return "请发起人用「" + end.Title + "」结束本件；还有需要批准的内容的，再按正确的内容重新发起"

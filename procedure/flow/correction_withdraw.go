@@ -21,16 +21,16 @@ func (p paper) isSame(o paper) bool {
 
 // withdrawPapers adds to s the withdrawal of each paper that the corrected path lacks. If the case comes to its line after all, that
 // is carried out again.
-func (c *tracer) withdrawPapers(s *procedure.Sequel) {
-	right := c.copyTracer()
-	right.was = c.is
+func (tr *tracer) withdrawPapers(s *procedure.Sequel) {
+	right := tr.copyTracer()
+	right.was = tr.is
 	right.papers = nil
 	right.assumes = true
-	if len(c.rework.Loops) > 0 {
+	if len(tr.rework.Loops) > 0 {
 		right.formerly, right.waits = true, nil
 	}
-	right.traceList(c.Definition.Order, c.answersBefore(c.Last.Seq+1), stretch{})
-	for _, p := range c.papers {
+	right.traceList(tr.Definition.Order, tr.answersBefore(tr.Last.Seq+1), stretch{})
+	for _, p := range tr.papers {
 		if slices.ContainsFunc(right.papers, p.isSame) {
 			continue
 		}
@@ -40,21 +40,21 @@ func (c *tracer) withdrawPapers(s *procedure.Sequel) {
 		}
 		switch {
 		case p.line.Show != nil:
-			c.retractNotice(s, p)
+			tr.retractNotice(s, p)
 		case p.line.Issue != nil:
-			c.withdrawLetter(s, p)
+			tr.withdrawLetter(s, p)
 		default:
-			c.withdrawEntry(s, p)
+			tr.withdrawEntry(s, p)
 		}
 	}
 }
 
 // retractNotice adds the notice of p to s. Its event names no unit, so it is the latest that comes closest to p's text.
-func (c *tracer) retractNotice(s *procedure.Sequel, p paper) {
-	draft := p.line.Show.Draft(p.line.Name, "", c.Definition.valuesAt(c.was, p.line.Name, p.known))
+func (tr *tracer) retractNotice(s *procedure.Sequel, p paper) {
+	draft := p.line.Show.Draft(p.line.Name, "", tr.Definition.valuesAt(tr.was, p.line.Name, p.known))
 	var best procedure.PostedNotice
 	most := -1
-	for _, n := range c.Notices {
+	for _, n := range tr.Notices {
 		isTaken := slices.ContainsFunc(s.Retracted, func(o procedure.PostedNotice) bool { return o.Seq == n.Seq })
 		shared := countSharedEnds(draft.Title+"\n"+draft.Text, n.Title+"\n"+n.Text)
 		if n.What == p.line.Name && !isTaken && (shared >= most || p.known.Get(Unit).Is == "") {
@@ -67,24 +67,24 @@ func (c *tracer) retractNotice(s *procedure.Sequel, p paper) {
 }
 
 // withdrawLetter adds to s a letter that replaces the one of p, and tells its addressee that it is withdrawn.
-func (c *tracer) withdrawLetter(s *procedure.Sequel, p paper) {
-	subject := c.Definition.Letter(p.line, p.known).Subject
+func (tr *tracer) withdrawLetter(s *procedure.Sequel, p paper) {
+	subject := tr.Definition.Letter(p.line, p.known).Subject
 	isOfPaper := func(l procedure.IssuedLetter) bool { return l.Line == p.line.Name && l.Subject == subject }
-	letter := findFirst(c.lettersInForce(), isOfPaper)
+	letter := findFirst(tr.lettersInForce(), isOfPaper)
 	if letter == nil {
 		return
 	}
 	title := letter.Title
-	c.correctLetter(letter, c.was, c.is)
+	tr.correctLetter(letter, tr.was, tr.is)
 	letter.Title, letter.Withdraws = "撤回"+title+"的通知", true
 	letter.Text = "因登记的内容有误，此前出具的《" + title + "》予以撤回，不再有效。本件按更正后的内容继续办理。"
 	s.Letters = append(slices.DeleteFunc(s.Letters, isOfPaper), *letter)
 }
 
 // withdrawEntry adds the latest register entry of p to s.
-func (c *tracer) withdrawEntry(s *procedure.Sequel, p paper) {
-	wrote := c.Definition.RowAt(p.line, p.known)
-	for _, row := range slices.Backward(procedure.EntriesInForce(c.Was)) {
+func (tr *tracer) withdrawEntry(s *procedure.Sequel, p paper) {
+	wrote := tr.Definition.RowAt(p.line, p.known)
+	for _, row := range slices.Backward(procedure.EntriesInForce(tr.Was)) {
 		isTaken := slices.ContainsFunc(s.Withdrawn, func(o procedure.Registered) bool { return o.Replaces == row.Replaces })
 		isOfPaper := row.Register == wrote.Register && row.State == wrote.State && row.Set == wrote.Set && reflect.DeepEqual(row.Columns, wrote.Columns)
 		if isOfPaper && !isTaken {

@@ -97,11 +97,11 @@ func (d *Definition) listStatements() []statement {
 			textIf(len(f.Only) > 0, "只有"+joinWords(f.Only, d.displayName)+"能看"), textIf(f.Shared != "", "勾了"+d.fieldDisplayName(f.Shared)+"的不保密"))
 		f.addColumnStatements(&all)
 	}
-	for _, k := range d.Clocks {
-		late := cmp.Or(k.Late, &Copy{})
-		all.add("clock "+k.Name, "时限「"+k.Title+"」", k.Title, d.describePeriods(k.Within), describeBasis(k.Basis),
-			textIf(k.From != "", "从"+d.fieldDisplayName(k.From)+"起算"), textIf(k.Until != "", "最迟到"+d.fieldDisplayName(k.Until)),
-			textIf(k.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why), textIf(k.Lapses != "", "超期失效："+k.Lapses))
+	for _, clock := range d.Clocks {
+		late := cmp.Or(clock.Late, &Copy{})
+		all.add("clock "+clock.Name, "时限「"+clock.Title+"」", clock.Title, d.describePeriods(clock.Within), describeBasis(clock.Basis),
+			textIf(clock.From != "", "从"+d.fieldDisplayName(clock.From)+"起算"), textIf(clock.Until != "", "最迟到"+d.fieldDisplayName(clock.Until)),
+			textIf(clock.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why), textIf(clock.Lapses != "", "超期失效："+clock.Lapses))
 	}
 	for _, l := range d.Lines() {
 		d.addLineStatements(&all, *l)

@@ -192,11 +192,11 @@ func (c *checker) explore() Proof {
 	e := newExplorer(c)
 	few := e.selectCoveringTrails(e.exploreAllFilings())
 	ways := slicex.Map(few, trail.toWay)
-	for _, k := range c.d.Clocks {
-		t := findFirst(few, func(t trail) bool { return t.clocks[k.Name] != 0 })
-		if t != nil && (k.Late != nil || k.Lapses != "") {
+	for _, clock := range c.d.Clocks {
+		t := findFirst(few, func(t trail) bool { return t.clocks[clock.Name] != 0 })
+		if t != nil && (clock.Late != nil || clock.Lapses != "") {
 			late := t.toWay()
-			late.Overdue, late.Raced = k.Name, true
+			late.Overdue, late.Raced = clock.Name, true
 			ways = slices.Insert(ways, 1, late)
 		}
 	}

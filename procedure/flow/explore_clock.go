@@ -50,15 +50,15 @@ func (e *explorer) findLostClocks(nodes []*node) {
 // reportLostClocks adds a flaw for each stage to which a case can come back with a stopped or paused clock that ran there before.
 func (e *explorer) reportLostClocks() {
 	for _, l := range e.d.Lines() {
-		for _, k := range e.d.Clocks {
+		for _, clock := range e.d.Clocks {
 			e.locateAtLine(*l)
 			switch {
-			case e.lost[clockAt{stage: l.Name, clock: k.Name, is: clockStopped}]:
-				e.at.Clock = k.Name
-				e.addFlaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", k.Title)
-			case e.lost[clockAt{stage: l.Name, clock: k.Name, is: clockPaused}]:
-				e.at.Clock = k.Name
-				e.addFlaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", k.Title)
+			case e.lost[clockAt{stage: l.Name, clock: clock.Name, is: clockStopped}]:
+				e.at.Clock = clock.Name
+				e.addFlaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", clock.Title)
+			case e.lost[clockAt{stage: l.Name, clock: clock.Name, is: clockPaused}]:
+				e.at.Clock = clock.Name
+				e.addFlaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", clock.Title)
 			}
 		}
 	}

@@ -159,12 +159,12 @@ func (e *explorer) warnOfLapse(l Line, s state) {
 	awaitsPeriod := l.Ask == nil && l.Clock == nil && len(e.d.periodsOf(l)) > 0
 	waits := awaitsAnswer || awaitsPeriod || l.Wait != nil
 	isAhead := func(o *Line) bool { return canConsent(o) && !e.d.isLater(l.Name, o.Name) && !e.d.isInChange(o.Name) }
-	for _, k := range e.d.Clocks {
-		if !waits || k.Lapses == "" || s.clocks[k.Name] != clockRunning || v.consent == "" || len(v.refusals)+len(v.returns) > 0 {
+	for _, clock := range e.d.Clocks {
+		if !waits || clock.Lapses == "" || s.clocks[clock.Name] != clockRunning || v.consent == "" || len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
-		if l.Ask.recordsPayment() || (v.timed[k.Name] != 0 && (v.executing || !slices.ContainsFunc(e.d.Lines(), isAhead))) {
-			e.warnOnPath(l.Name, s, "clock.lapses", "办件已经批准，时限「"+k.Title+"」却还在走，到期会让它失效",
+		if l.Ask.recordsPayment() || (v.timed[clock.Name] != 0 && (v.executing || !slices.ContainsFunc(e.d.Lines(), isAhead))) {
+			e.warnOnPath(l.Name, s, "clock.lapses", "办件已经批准，时限「"+clock.Title+"」却还在走，到期会让它失效",
 				"请在这一步的前面加一步，结束这个时限；批准以后另有有效期的，请另设一个时限，从批准以后起算")
 		}
 	}

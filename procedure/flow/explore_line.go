@@ -63,8 +63,8 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 	e.checkQuotedAnswers(l, values)
 	t := trail{state: s, marks: []string{l.Name}}
 	for _, a := range l.clockActs() {
-		if k := e.d.Clock(a.Clock); k != nil && a.Do == Start {
-			t.marks = append(t.marks, fmt.Sprint(k.Name, values.Period(k.Within).Length()))
+		if clock := e.d.Clock(a.Clock); clock != nil && a.Do == Start {
+			t.marks = append(t.marks, fmt.Sprint(clock.Name, values.Period(clock.Within).Length()))
 		}
 	}
 	switch {

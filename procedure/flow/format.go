@@ -412,7 +412,7 @@ func (d *Definition) Field(name string) *Field {
 
 // Clock returns the clock with the given name, or nil.
 func (d *Definition) Clock(name string) *Clock {
-	return findFirst(d.Clocks, func(k Clock) bool { return k.Name == name })
+	return findFirst(d.Clocks, func(clock Clock) bool { return clock.Name == name })
 }
 
 // Answer returns the answer with the given code, or nil.

@@ -165,9 +165,9 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 			}
 		}
 	}
-	for _, k := range m.next.Clocks {
-		if m.old.Clock(k.Name) == nil && m.clocks[k.Name] == Start {
-			m.addNote("新增的「%s」不从以前的环节起算", k.Title)
+	for _, clock := range m.next.Clocks {
+		if m.old.Clock(clock.Name) == nil && m.clocks[clock.Name] == Start {
+			m.addNote("新增的「%s」不从以前的环节起算", clock.Title)
 		}
 	}
 }

@@ -30,7 +30,7 @@ func (d *Definition) TriagedFields() []string {
 
 // IsOfHotline reports whether a field exists only for the orders of a hotline: the mark of the triage, or a day that limits a clock.
 func (d *Definition) IsOfHotline(field string) bool {
-	return field == d.Triage || slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.Until == field })
+	return field == d.Triage || slices.ContainsFunc(d.Clocks, func(clock Clock) bool { return clock.Until == field })
 }
 
 // leavesToTriage reports whether the filer may leave the field empty.
@@ -86,7 +86,7 @@ func (c *checker) checkTriage() {
 		above = *l.Ask.Above
 	}
 	isLocal := func(w Who) bool { return procedure.Where(w.At) != procedure.AtDistrict }
-	tellsLocally := func(k Clock) bool { return k.Late != nil && isLocal(k.Late.Who) }
+	tellsLocally := func(clock Clock) bool { return clock.Late != nil && isLocal(clock.Late.Who) }
 	if isLocal(l.Ask.Who) || isLocal(above) || slices.ContainsFunc(d.Clocks, tellsLocally) {
 		c.addFlaw("triage", "分派以前还不知道是哪个社区：「%s」的办理人、上级和时限的督办都须是全区的岗位", l.Ask.Title)
 	}

@@ -42,8 +42,8 @@ func (d *Definition) periodsOf(l Line) (all []Period) {
 		add(&l.Every.Period)
 	}
 	for _, a := range l.clockActs() {
-		if k := d.Clock(a.Clock); k != nil && a.Do == Start {
-			all = append(all, k.Within...)
+		if clock := d.Clock(a.Clock); clock != nil && a.Do == Start {
+			all = append(all, clock.Within...)
 		}
 		add(a.By)
 	}
@@ -103,12 +103,12 @@ func (d *Definition) namesRead(l Line) []string {
 
 // usedNames returns the fields and variables that any line or clock reads; if forms can be corrected, also those watched for changes.
 func (d *Definition) usedNames() (names []string) {
-	for _, k := range d.Clocks {
-		if k.From != "" {
-			names = append(names, k.From)
+	for _, clock := range d.Clocks {
+		if clock.From != "" {
+			names = append(names, clock.From)
 		}
-		if k.Until != "" {
-			names = append(names, k.Until)
+		if clock.Until != "" {
+			names = append(names, clock.Until)
 		}
 	}
 	for _, l := range d.Lines() {

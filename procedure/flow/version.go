@@ -31,10 +31,10 @@ func (d *Definition) NeededFormat() int {
 	if d.needsMeanings() || d.Street != nil {
 		return meaningsFormat
 	}
-	if d.Triage != "" || slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.Until != "" }) {
+	if d.Triage != "" || slices.ContainsFunc(d.Clocks, func(clock Clock) bool { return clock.Until != "" }) {
 		return 5
 	}
-	countsFromField := slices.ContainsFunc(d.Clocks, func(k Clock) bool { return k.From != "" })
+	countsFromField := slices.ContainsFunc(d.Clocks, func(clock Clock) bool { return clock.From != "" })
 	if countsFromField || slices.ContainsFunc(d.Form, func(f Field) bool { return f.Lists != "" }) {
 		return 4
 	}

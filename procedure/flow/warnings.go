@@ -32,11 +32,11 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.addWarning("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
 		}
 	}
-	for _, k := range d.Clocks {
-		starts := func(a Act) bool { return a.Do == Start && a.Clock == k.Name }
+	for _, clock := range d.Clocks {
+		starts := func(a Act) bool { return a.Do == Start && a.Clock == clock.Name }
 		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.clockActs(), starts) }) {
-			c.at = Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}
-			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(k))
+			c.at = Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}
+			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(clock))
 		}
 	}
 	c.warnAboutEmptyOffices(staff)
@@ -74,11 +74,11 @@ func (d *Definition) WarnOfUnapprovedChild(l Line, child *Definition) []Flaw {
 	return c.warnings
 }
 
-func describeUnstartedClock(k Clock) string {
+func describeUnstartedClock(clock Clock) string {
 	switch {
-	case k.Lapses != "":
+	case clock.Lapses != "":
 		return "办件永远不会因它失效"
-	case k.Late != nil:
+	case clock.Late != nil:
 		return "超期也不会督办"
 	}
 	return "它不起作用"

@@ -75,9 +75,9 @@ func (d *Definition) allWhos() []locatedWho {
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
 		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "按期发起"}})
 	}
-	for _, k := range d.Clocks {
-		if k.Late != nil {
-			all = append(all, locatedWho{k.Late.Who, Flaw{Clock: k.Name, Message: "时限「" + k.Title + "」"}})
+	for _, clock := range d.Clocks {
+		if clock.Late != nil {
+			all = append(all, locatedWho{clock.Late.Who, Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}})
 		}
 	}
 	for _, l := range d.Lines() {

@@ -169,8 +169,8 @@ func (d *Definition) describePeriods(periods []Period) string {
 }
 
 func (d *Definition) clockDisplayName(name string) string {
-	if k := d.Clock(name); k != nil {
-		return "「" + k.Title + "」"
+	if clock := d.Clock(name); clock != nil {
+		return "「" + clock.Title + "」"
 	}
 	return "原环节的期限"
 }
@@ -297,8 +297,8 @@ func (d *Definition) describeAnswers(l Line) []string {
 // Summarize describes the path w in Chinese: the form values that conditions read, the answers other than a stage's first, and the end.
 func (d *Definition) Summarize(w Way) string {
 	d = d.Expand()
-	if k := d.Clock(w.Overdue); k != nil {
-		return "拖到「" + k.Title + "」过了还没有办"
+	if clock := d.Clock(w.Overdue); clock != nil {
+		return "拖到「" + clock.Title + "」过了还没有办"
 	}
 	var parts []string
 	chosen := func(form Values, stage string) {

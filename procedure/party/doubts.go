@@ -26,13 +26,13 @@ func (m Meeting) findDoubts() (found []string) {
 }
 
 // checkDoubts adds a finding of the level Doubt if the counts are implausible, or only a warning if the form has an Explanation.
-func (k *checker) checkDoubts() {
-	found := strings.Join(k.form.findDoubts(), "；")
+func (ch *checker) checkDoubts() {
+	found := strings.Join(ch.form.findDoubts(), "；")
 	switch {
 	case found == "":
-	case strings.TrimSpace(k.form.Explanation) == "":
-		k.Doubt("party.doubtful", "explanation", "%s，「计票说明」里没有写原因。请对照计票结果报告单核对", found)
+	case strings.TrimSpace(ch.form.Explanation) == "":
+		ch.Doubt("party.doubtful", "explanation", "%s，「计票说明」里没有写原因。请对照计票结果报告单核对", found)
 	default:
-		k.Warn("party.doubtful", "explanation", "%s。街道党工委批准时会看到这一点和您的说明", found)
+		ch.Warn("party.doubtful", "explanation", "%s。街道党工委批准时会看到这一点和您的说明", found)
 	}
 }

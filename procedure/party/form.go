@@ -152,97 +152,97 @@ var rulesByStage = map[string]struct {
 
 // Check returns the findings for f at a stage ("" is the filing), given the rule pack's figures and the case's state s.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date, s State) []procedure.Finding {
-	k := checker{form: f, stage: stage, figures: figures, today: today, state: s}
+	ch := checker{form: f, stage: stage, figures: figures, today: today, state: s}
 	if check := rulesByStage[stage].check; check != nil {
-		check(&k)
+		check(&ch)
 	}
-	return k.Findings
+	return ch.Findings
 }
 
-func (k *checker) checkTermDayAndSeats() {
-	f := k.form
+func (ch *checker) checkTermDayAndSeats() {
+	f := ch.form
 	if f.Term < 1 || f.Term > 99 {
-		k.Block("form.required", "term", "请填写本届是第几届")
+		ch.Block("form.required", "term", "请填写本届是第几届")
 	}
 	if f.Day.IsZero() {
-		k.Block("party.day", "day", "请填写党员大会的日期")
+		ch.Block("party.day", "day", "请填写党员大会的日期")
 	} else {
-		k.requireFutureMeetingDay()
+		ch.requireFutureMeetingDay()
 	}
 	switch {
 	case f.Seats == 0:
-		k.Block("party.seats", "seats", "请填写委员名额，3 至 11 人")
+		ch.Block("party.seats", "seats", "请填写委员名额，3 至 11 人")
 	case f.Seats < 3 || f.Seats > 11:
-		k.Block("party.seats", "seats", "委员名额应为 3 至 11 人")
+		ch.Block("party.seats", "seats", "委员名额应为 3 至 11 人")
 	}
 }
 
 // checkRequest checks the request, and the candidates if they come with it.
-func (k *checker) checkRequest() {
-	k.checkTermDayAndSeats()
+func (ch *checker) checkRequest() {
+	ch.checkTermDayAndSeats()
 	switch {
-	case len(k.form.People) > 0:
-		k.checkCandidates()
-	case !k.form.Has(CandidatesByTask):
-		k.Warn("party.no_people", "people", "人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
+	case len(ch.form.People) > 0:
+		ch.checkCandidates()
+	case !ch.form.Has(CandidatesByTask):
+		ch.Warn("party.no_people", "people", "人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
 	}
 }
 
-func (k *checker) checkDepartments() {
+func (ch *checker) checkDepartments() {
 	switch {
-	case len(k.form.Departments) > 0:
-	case !k.form.Has(NoVettingOnPaper):
-		k.Fine("party.on_paper", "departments", "不选部门就是线下联审：打印联审表送各部门盖章，批准候选人时上传")
+	case len(ch.form.Departments) > 0:
+	case !ch.form.Has(NoVettingOnPaper):
+		ch.Fine("party.on_paper", "departments", "不选部门就是线下联审：打印联审表送各部门盖章，批准候选人时上传")
 	default:
-		k.Block("form.required", "departments", "请选择参加联审的部门")
+		ch.Block("form.required", "departments", "请选择参加联审的部门")
 	}
 }
 
-func (k *checker) blockBlankOrRepeatedNames(field, what string, names []string) {
+func (ch *checker) blockBlankOrRepeatedNames(field, what string, names []string) {
 	for i, name := range names {
 		if strings.TrimSpace(name) == "" || indexOfName(names[:i], name) >= 0 {
-			k.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
+			ch.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
 		}
 	}
 }
 
-func (k *checker) checkCandidates() {
-	k.blockBlankOrRepeatedNames("people", "候选人", k.form.People)
-	for _, f := range (rules.PartyElection{Due: 1, Seats: max(k.form.Seats, 1), Candidates: k.form.standing(), Rule: k.loadRule()}).Faults() {
-		k.Block(f.Code, "people", "%s", f.Text)
+func (ch *checker) checkCandidates() {
+	ch.blockBlankOrRepeatedNames("people", "候选人", ch.form.People)
+	for _, f := range (rules.PartyElection{Due: 1, Seats: max(ch.form.Seats, 1), Candidates: ch.form.standing(), Rule: ch.loadRule()}).Faults() {
+		ch.Block(f.Code, "people", "%s", f.Text)
 	}
-	if left := without(k.form.People, k.form.standing()); len(left) > 0 {
-		k.Warn("party.leaver", "people", "%s已经不再是候选人，不算在人数里", strings.Join(left, "、"))
+	if left := without(ch.form.People, ch.form.standing()); len(left) > 0 {
+		ch.Warn("party.leaver", "people", "%s已经不再是候选人，不算在人数里", strings.Join(left, "、"))
 	}
-	if !k.form.Has(NoParticulars) {
-		k.checkParticulars()
+	if !ch.form.Has(NoParticulars) {
+		ch.checkParticulars()
 	}
 }
 
 // loadRule returns the election rule from the figures. It adds a blocking finding if they are invalid.
-func (k *checker) loadRule() rules.PartyRule {
-	r, err := rules.NewPartyRule(k.figures)
+func (ch *checker) loadRule() rules.PartyRule {
+	r, err := rules.NewPartyRule(ch.figures)
 	if err != nil {
-		k.Block("party.rule", "", "%v", err)
+		ch.Block("party.rule", "", "%v", err)
 	}
 	return r
 }
 
-func (k *checker) checkSecretaryAndDeputies() {
-	if strings.TrimSpace(k.form.Secretary) == "" {
-		k.Block("form.required", "secretary", "请填写书记")
+func (ch *checker) checkSecretaryAndDeputies() {
+	if strings.TrimSpace(ch.form.Secretary) == "" {
+		ch.Block("form.required", "secretary", "请填写书记")
 		return
 	}
-	leaders := k.form.leaders()
-	k.blockBlankOrRepeatedNames("deputies", "书记、副书记", leaders)
-	members := k.form.electedMembers(k.figures, k.state.Ruling)
+	leaders := ch.form.leaders()
+	ch.blockBlankOrRepeatedNames("deputies", "书记、副书记", leaders)
+	members := ch.form.electedMembers(ch.figures, ch.state.Ruling)
 	for i, name := range leaders {
 		field := "deputies"
 		if i == 0 {
 			field = "secretary"
 		}
 		if indexOfName(members, name) < 0 {
-			k.Block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
+			ch.Block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
 		}
 	}
 }

@@ -226,7 +226,7 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 }
 
 // WriteNotice returns the part of a notice that the workflow does not know: the new day, the candidates, or who was elected.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
+func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return procedure.Content{}, err
@@ -235,7 +235,7 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
-	switch n.What {
+	switch notice.What {
 	case NoticeMoved:
 		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
 	case NoticeCandidates:

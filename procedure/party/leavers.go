@@ -57,51 +57,51 @@ func without(names, others []string) []string {
 }
 
 // checkDisqualification requires that those who drop out are or were candidates, each with one ground, and warns if too few are left.
-func (k *checker) checkDisqualification() {
-	if k.state.awaitsSignerOfMeeting() {
-		k.Block("party.leaver", "unfit", "党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
+func (ch *checker) checkDisqualification() {
+	if ch.state.awaitsSignerOfMeeting() {
+		ch.Block("party.leaver", "unfit", "党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
 		return
 	}
-	if k.state.isCountReturned() {
-		k.Block("party.leaver", "unfit", "党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
+	if ch.state.isCountReturned() {
+		ch.Block("party.leaver", "unfit", "党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
 		return
 	}
-	f, before := k.form, k.state.Leavers
+	f, before := ch.form, ch.state.Leavers
 	for _, list := range []struct {
 		field string
 		names []string
 	}{{"unfit", f.Unfit}, {"withdrawn", f.Withdrawn}, {"deceased", f.Deceased}} {
 		for _, name := range without(list.names, slices.Concat(f.People, before.droppedOut())) {
-			k.Block("party.leaver", list.field, "%s不是候选人，请核对姓名", name)
+			ch.Block("party.leaver", list.field, "%s不是候选人，请核对姓名", name)
 		}
 	}
 	all := f.droppedOut()
 	for i, name := range all {
 		if indexOfName(all[:i], name) >= 0 {
-			k.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
+			ch.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
 		}
 	}
 	if slices.Equal(f.Unfit, before.Unfit) && slices.Equal(f.Withdrawn, before.Withdrawn) && slices.Equal(f.Deceased, before.Deceased) {
-		k.Block("amend.unchanged", "unfit", "请勾选有变动的人。不需要变更的，请选择不再变更")
+		ch.Block("amend.unchanged", "unfit", "请勾选有变动的人。不需要变更的，请选择不再变更")
 	}
 	if !f.hasEnoughCandidates() {
-		k.Warn("party.short", "unfit", "候选人只剩 %d 人，至少须 %d 人：提交以后书记补充人选，重新联审、批准和公示", len(f.standing()), rules.PartyCandidates(f.Seats))
+		ch.Warn("party.short", "unfit", "候选人只剩 %d 人，至少须 %d 人：提交以后书记补充人选，重新联审、批准和公示", len(f.standing()), rules.PartyCandidates(f.Seats))
 	}
 }
 
 // checkUnseating requires that those who lose their seats were elected, and that somebody is left.
-func (k *checker) checkUnseating() {
-	f := k.form
-	for _, name := range without(f.Unseated, f.listWinners(k.figures, k.state.Ruling)) {
-		k.Block("party.leaver", "unseated", "%s没有当选，请核对姓名", name)
+func (ch *checker) checkUnseating() {
+	f := ch.form
+	for _, name := range without(f.Unseated, f.listWinners(ch.figures, ch.state.Ruling)) {
+		ch.Block("party.leaver", "unseated", "%s没有当选，请核对姓名", name)
 	}
 	switch {
-	case slices.Equal(f.Unseated, k.state.Leavers.Unseated):
-		k.Block("amend.unchanged", "unseated", "请勾选有变动的人。不需要变更的，请选择不再变更")
-	case len(f.electedMembers(k.figures, k.state.Ruling)) == 0:
-		k.Block("party.leaver", "unseated", "这样就一个委员也没有了。请运行监控终止这件换届，再重新发起")
+	case slices.Equal(f.Unseated, ch.state.Leavers.Unseated):
+		ch.Block("amend.unchanged", "unseated", "请勾选有变动的人。不需要变更的，请选择不再变更")
+	case len(f.electedMembers(ch.figures, ch.state.Ruling)) == 0:
+		ch.Block("party.leaver", "unseated", "这样就一个委员也没有了。请运行监控终止这件换届，再重新发起")
 	case f.hasUnseatedLeader():
-		k.Warn("party.leader", "unseated", "其中有书记或者副书记：提交以后，委员会重新选举书记、副书记")
+		ch.Warn("party.leader", "unseated", "其中有书记或者副书记：提交以后，委员会重新选举书记、副书记")
 	}
 }
 
@@ -113,10 +113,10 @@ func (f Form) hasUnseatedLeader() bool {
 }
 
 // refuseVotesForLeavers blocks a count with a row for somebody who no longer stands, and reports whether there is one.
-func (k *checker) refuseVotesForLeavers() bool {
-	for _, v := range slices.Concat(k.form.Votes, k.form.More) {
-		if indexOfName(k.form.droppedOut(), v.Name) >= 0 {
-			k.Block("party.leaver", "votes", "%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉", v.Name)
+func (ch *checker) refuseVotesForLeavers() bool {
+	for _, v := range slices.Concat(ch.form.Votes, ch.form.More) {
+		if indexOfName(ch.form.droppedOut(), v.Name) >= 0 {
+			ch.Block("party.leaver", "votes", "%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉", v.Name)
 			return true
 		}
 	}

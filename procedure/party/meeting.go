@@ -9,14 +9,14 @@ import (
 )
 
 // requireAllVotes adds a blocking finding for the first candidate without a vote count, and reports whether all counts are filled in.
-func (k *checker) requireAllVotes() bool {
+func (ch *checker) requireAllVotes() bool {
 	for _, list := range []struct {
 		field string
 		votes []Vote
-	}{{"votes", k.form.Votes}, {"again", k.form.Again}, {"more", k.form.More}, {"refill", k.form.Refill}, {"refill_again", k.form.RefillAgain}} {
+	}{{"votes", ch.form.Votes}, {"again", ch.form.Again}, {"more", ch.form.More}, {"refill", ch.form.Refill}, {"refill_again", ch.form.RefillAgain}} {
 		for _, v := range list.votes {
 			if v.For == nil {
-				k.Block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)
+				ch.Block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)
 				return false
 			}
 		}
@@ -25,70 +25,70 @@ func (k *checker) requireAllVotes() bool {
 }
 
 // checkMeeting counts the votes of the members' meeting, and adds findings for errors, open seats, ties and the result.
-func (k *checker) checkMeeting() {
-	k.checkMeetingDate()
-	if k.form.hasFailedBeforeCount(k.figures) {
-		k.form.Votes = k.form.enteredVotes()
+func (ch *checker) checkMeeting() {
+	ch.checkMeetingDate()
+	if ch.form.hasFailedBeforeCount(ch.figures) {
+		ch.form.Votes = ch.form.enteredVotes()
 	}
-	if k.form.Due < 1 {
-		k.Block("form.required", "due", "请填写应到会人数")
+	if ch.form.Due < 1 {
+		ch.Block("form.required", "due", "请填写应到会人数")
 	}
-	if k.refuseVotesForLeavers() {
+	if ch.refuseVotesForLeavers() {
 		return
 	}
-	if !k.requireAllVotes() || k.form.Due < 1 {
-		k.nameEmptyFigures()
+	if !ch.requireAllVotes() || ch.form.Due < 1 {
+		ch.nameEmptyFigures()
 		return
 	}
-	if k.form.Fewer < 0 || k.form.Fewer > k.form.Present {
-		k.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", k.form.Fewer, k.form.Present)
+	if ch.form.Fewer < 0 || ch.form.Fewer > ch.form.Present {
+		ch.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", ch.form.Fewer, ch.form.Present)
 		return
 	}
-	t := k.form.countVotes(k.figures, k.form.Present)
+	t := ch.form.countVotes(ch.figures, ch.form.Present)
 	switch {
 	case t.fault != nil:
-		k.Block(t.fault.Code, t.field, "%s", t.fault.Text)
-		k.nameEmptyFigures()
+		ch.Block(t.fault.Code, t.field, "%s", t.fault.Text)
+		ch.nameEmptyFigures()
 		return
 	case t.failure != "":
-		k.Warn("party.invalid", "present", "%s。登记后重新开会", t.failure)
+		ch.Warn("party.invalid", "present", "%s。登记后重新开会", t.failure)
 		if t.countable {
-			k.checkDoubts()
+			ch.checkDoubts()
 		}
 		return
 	case t.extra != "":
-		k.blockUnneededVotingRound(t.extra)
+		ch.blockUnneededVotingRound(t.extra)
 	case t.pending != "":
-		k.Block("party.open", t.field, "%s", t.pending)
-	case len(t.tied) > 0 && len(k.form.Again) > 0:
-		k.blockUnresolvedTie(t)
+		ch.Block("party.open", t.field, "%s", t.pending)
+	case len(t.tied) > 0 && len(ch.form.Again) > 0:
+		ch.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
-		k.Warn("party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
+		ch.Warn("party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
 	}
 	if t.valid && len(t.confirm) > 0 {
-		k.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布", strings.Join(t.confirm, "、"))
+		ch.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布", strings.Join(t.confirm, "、"))
 	}
 	if t.valid && len(t.elected) > 0 {
-		k.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
+		ch.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
-	k.checkSheetNames(t)
-	k.checkDoubts()
-	k.checkLeadersOfMeeting(t)
+	ch.checkSheetNames(t)
+	ch.checkDoubts()
+	ch.checkLeadersOfMeeting(t)
 }
 
 // nameEmptyFigures asks for the attendance and the ballot papers that a refused count lacks. A meeting that has failed needs no more.
-func (k *checker) nameEmptyFigures() {
-	if k.form.hasFailedBeforeCount(k.figures) {
+func (ch *checker) nameEmptyFigures() {
+	if ch.form.hasFailedBeforeCount(ch.figures) {
 		return
 	}
-	if k.form.Present == 0 {
-		k.Block("form.required", "present", "请填写实到会人数")
+	if ch.form.Present == 0 {
+		ch.Block("form.required", "present", "请填写实到会人数")
 	}
-	if k.form.Issued == 0 {
-		k.Block("form.required", "issued", "请填写发出的选票")
+	if ch.form.Issued == 0 {
+		ch.Block("form.required", "issued", "请填写发出的选票")
 	}
-	if k.form.Returned == 0 {
-		k.Block("form.required", "returned", "请填写收回的选票")
+	if ch.form.Returned == 0 {
+		ch.Block("form.required", "returned", "请填写收回的选票")
 	}
 }
 
@@ -124,97 +124,97 @@ func (f Form) dropBlankVotes() map[string]any {
 }
 
 // checkLeadersOfMeeting checks the secretary and the deputies if they come with the count, which has the tally t.
-func (k *checker) checkLeadersOfMeeting(t tally) {
+func (ch *checker) checkLeadersOfMeeting(t tally) {
 	switch {
-	case k.form.Has(SecretaryByTask), k.form.Secretary == "" && len(k.form.Deputies) == 0:
+	case ch.form.Has(SecretaryByTask), ch.form.Secretary == "" && len(ch.form.Deputies) == 0:
 	case t.isClear():
-		k.checkSecretaryAndDeputies()
+		ch.checkSecretaryAndDeputies()
 	case t.valid:
-		k.Warn("party.leader", "secretary", "委员还要等街道党工委认定，书记、副书记在认定以后另行登记")
+		ch.Warn("party.leader", "secretary", "委员还要等街道党工委认定，书记、副书记在认定以后另行登记")
 	}
 }
 
 // checkMeetingDate requires the meeting to be after the display of the candidates, and not before the meeting that it repeats.
-func (k *checker) checkMeetingDate() {
-	switch held, s := k.form.Held, k.state; {
+func (ch *checker) checkMeetingDate() {
+	switch held, s := ch.form.Held, ch.state; {
 	case held.IsZero():
-		k.Block("form.required", "held", "请填写开会日期")
-	case held.After(k.today):
-		k.Block("party.held", "held", "开会日期不能晚于今天")
+		ch.Block("form.required", "held", "请填写开会日期")
+	case held.After(ch.today):
+		ch.Block("party.held", "held", "开会日期不能晚于今天")
 	case !s.DisplayEnd.IsZero() && !held.After(s.DisplayEnd):
-		k.Block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", s.DisplayEnd.Long(), Display.Text)
+		ch.Block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", s.DisplayEnd.Long(), Display.Text)
 	case held.Before(s.LastMeeting):
-		k.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", s.LastMeeting.Long())
+		ch.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", s.LastMeeting.Long())
 	}
 }
 
 // checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected or tied write-in.
-func (k *checker) checkSheetNames(t tally) {
-	named := slicex.Map(k.form.Votes, func(v Vote) string { return v.Name })
-	for _, name := range without(k.form.People, k.form.droppedOut()) {
+func (ch *checker) checkSheetNames(t tally) {
+	named := slicex.Map(ch.form.Votes, func(v Vote) string { return v.Name })
+	for _, name := range without(ch.form.People, ch.form.droppedOut()) {
 		if indexOfName(named, name) < 0 {
-			k.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
+			ch.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
 		}
 	}
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
-		if indexOfName(k.form.People, name) < 0 {
-			k.Warn("party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
+		if indexOfName(ch.form.People, name) < 0 {
+			ch.Warn("party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
 		}
 	}
 }
 
 // checkRunoff checks and counts the tie-break vote that follows the street's ruling. It adds findings for errors, a new tie or the result.
-func (k *checker) checkRunoff() {
-	if !k.requireAllVotes() || !k.checkRunoffMeeting() {
+func (ch *checker) checkRunoff() {
+	if !ch.requireAllVotes() || !ch.checkRunoffMeeting() {
 		return
 	}
-	switch t := k.form.countVotesWithReturned(k.figures, max(k.form.Present, k.form.RunoffPresent), k.form.RunoffReturned); {
+	switch t := ch.form.countVotesWithReturned(ch.figures, max(ch.form.Present, ch.form.RunoffPresent), ch.form.RunoffReturned); {
 	case t.fault != nil:
-		k.Block(t.fault.Code, "again", "%s", t.fault.Text)
+		ch.Block(t.fault.Code, "again", "%s", t.fault.Text)
 	case len(t.tied) > 0:
-		k.blockUnresolvedTie(t)
+		ch.blockUnresolvedTie(t)
 	case t.extra == "again":
-		k.blockUnneededVotingRound(t.extra)
+		ch.blockUnneededVotingRound(t.extra)
 	default:
-		k.Fine("party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
+		ch.Fine("party.elected", "again", "%s当选", strings.Join(slices.Concat(t.elected, t.confirm), "、"))
 	}
 }
 
 // checkRunoffMeeting checks the date, attendance and ballot papers of the later meeting, and reports whether it blocked nothing.
 // That meeting needs the same quorum as the first.
-func (k *checker) checkRunoffMeeting() bool {
-	f := k.form
+func (ch *checker) checkRunoffMeeting() bool {
+	f := ch.form
 	sheet := f.countSheet(nil)
 	sheet.SignedIn = f.RunoffPresent
 	sheet.Issued = f.RunoffIssued
 	sheet.Returned = f.RunoffReturned
-	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: k.loadRule()}.Count(sheet)
+	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: ch.loadRule()}.Count(sheet)
 	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
 	switch {
 	case f.RunoffHeld.IsZero():
-		k.Block("form.required", "runoff_held", "请填写再次开会的日期")
-	case f.RunoffHeld.After(k.today) || f.RunoffHeld.Before(f.Held):
-		k.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
+		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
+	case f.RunoffHeld.After(ch.today) || f.RunoffHeld.Before(f.Held):
+		ch.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
 	case f.RunoffPresent < 1 || f.RunoffIssued < 1 || f.RunoffReturned < 1:
-		k.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")
+		ch.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")
 	case err != nil:
-		k.Block("party.votes", "runoff_present", "%v", err)
+		ch.Block("party.votes", "runoff_present", "%v", err)
 	case r.State == rules.ElectionTooFew:
-		k.Block("party.invalid", "runoff_present", "到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
+		ch.Block("party.invalid", "runoff_present", "到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
 	case r.State == rules.ElectionVoid:
-		k.Block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
+		ch.Block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
 	case excess >= 0:
-		k.Block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对", f.Again[excess].Name, f.RunoffReturned)
+		ch.Block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对", f.Again[excess].Name, f.RunoffReturned)
 	default:
 		return true
 	}
 	return false
 }
 
-func (k *checker) blockUnresolvedTie(t tally) {
-	k.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
+func (ch *checker) blockUnresolvedTie(t tally) {
+	ch.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
 }
 
-func (k *checker) blockUnneededVotingRound(field string) {
-	k.Block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
+func (ch *checker) blockUnneededVotingRound(field string) {
+	ch.Block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
 }

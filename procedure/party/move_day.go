@@ -15,8 +15,8 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "党员大会改期", Seg
 	Amends: &procedure.Amendment{During: []string{Request.Name, Reply.Name, Recommend.Name, Vetting.Name, Approve.Name, NoticeCandidates, Assembly.Name},
 		Closed: "党员大会已经选举，不能再改期。请接着办理后面的环节"}}
 
-func (k *checker) requireFutureMeetingDay() {
-	if !k.form.Day.After(k.today) {
-		k.Block("party.day", "day", "党员大会的日期须晚于今天")
+func (ch *checker) requireFutureMeetingDay() {
+	if !ch.form.Day.After(ch.today) {
+		ch.Block("party.day", "day", "党员大会的日期须晚于今天")
 	}
 }

@@ -27,12 +27,12 @@ func (f Facts) Notice(what string) procedure.Posted {
 	return p
 }
 
-// redraftNotice returns the published notice n as it reads with these facts.
-func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
-	if n.What == electing.NoticeEnded {
-		return n
+// redraftNotice returns the published notice as it reads with these facts.
+func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
+	if notice.What == electing.NoticeEnded {
+		return notice
 	}
-	return f.Notice(n.What)
+	return f.Notice(notice.What)
 }
 
 // announce returns the notice that an answer publishes, if any: of a new day, of the candidates, of their change or of the result.

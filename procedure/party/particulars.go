@@ -33,18 +33,18 @@ func (f Form) findParticulars(name string) (Particulars, int) {
 }
 
 // checkParticulars blocks a mistyped identity number, and warns of the candidates who have none.
-func (k *checker) checkParticulars() {
+func (ch *checker) checkParticulars() {
 	var unknown []string
-	for _, name := range k.form.standing() {
-		p, i := k.form.findParticulars(name)
+	for _, name := range ch.form.standing() {
+		p, i := ch.form.findParticulars(name)
 		if strings.TrimSpace(p.Card) == "" {
 			unknown = append(unknown, name)
 		} else if _, why := identity.ParseCard(p.Card); why != "" {
-			k.Block("party.card", fmt.Sprintf("%s.%d", particularsField, i), "%s的身份证号%s", name, why)
+			ch.Block("party.card", fmt.Sprintf("%s.%d", particularsField, i), "%s的身份证号%s", name, why)
 		}
 	}
 	if len(unknown) > 0 {
-		k.Warn("party.particulars", particularsField, "%s没有填身份证号，联审部门只凭姓名不好查", strings.Join(unknown, "、"))
+		ch.Warn("party.particulars", particularsField, "%s没有填身份证号，联审部门只凭姓名不好查", strings.Join(unknown, "、"))
 	}
 }
 

@@ -78,16 +78,16 @@ func proposeFigures(stage string) func(Form, map[string]int64) map[string]any {
 }
 
 // checkSecondEntry blocks a second entry that is incomplete or differs from the first. It does not disclose the first numbers.
-func (k *checker) checkSecondEntry() {
-	first, second := k.form.ListFigures(k.stage), k.form.Second
+func (ch *checker) checkSecondEntry() {
+	first, second := ch.form.ListFigures(ch.stage), ch.form.Second
 	isSameRow := func(a, b Figure) bool { return a.Item == b.Item && identity.SameName(a.Name, b.Name) && b.Count != nil }
 	if !slices.EqualFunc(first, second, isSameRow) {
-		k.Block("form.required", secondEntryField, "请照计票结果报告单填写每一行。报告单上的人与这里不同的，请退回重新登记")
+		ch.Block("form.required", secondEntryField, "请照计票结果报告单填写每一行。报告单上的人与这里不同的，请退回重新登记")
 		return
 	}
 	for i, n := range second {
 		if *n.Count != *first[i].Count {
-			k.Block("party.differs", fmt.Sprintf("%s.%d", secondEntryField, i), "%s与社区登记的不一致。请再对一遍报告单；是社区登错了的，请退回重新登记", n.title())
+			ch.Block("party.differs", fmt.Sprintf("%s.%d", secondEntryField, i), "%s与社区登记的不一致。请再对一遍报告单；是社区登错了的，请退回重新登记", n.title())
 		}
 	}
 }

@@ -47,44 +47,44 @@ func (f Form) listRefilled(figures map[string]int64, elected []string) []string 
 }
 
 // checkRefill checks and counts the meeting that decides on the seats which the street's ruling has left open.
-func (k *checker) checkRefill() {
-	elected := k.form.countVotes(k.figures, k.form.Due).elected
-	later := k.form.refillMeeting(elected)
-	if later.Seats < 1 || !k.checkRefillEntries(later, elected) {
+func (ch *checker) checkRefill() {
+	elected := ch.form.countVotes(ch.figures, ch.form.Due).elected
+	later := ch.form.refillMeeting(elected)
+	if later.Seats < 1 || !ch.checkRefillEntries(later, elected) {
 		return
 	}
-	t := later.countVotes(k.figures, later.Present)
+	t := later.countVotes(ch.figures, later.Present)
 	switch open := later.Seats - int64(len(t.elected)); {
 	case t.fault != nil:
-		k.Block(t.fault.Code, "refill", "%s", t.fault.Text)
+		ch.Block(t.fault.Code, "refill", "%s", t.fault.Text)
 	case !t.countable:
-		k.Block("party.invalid", "runoff_present", "%s", t.failure)
+		ch.Block("party.invalid", "runoff_present", "%s", t.failure)
 	case t.field == "again":
-		k.Block("party.open", "refill_again", "%s", t.pending)
+		ch.Block("party.open", "refill_again", "%s", t.pending)
 	case t.extra != "":
-		k.blockUnneededVotingRound("refill_again")
+		ch.blockUnneededVotingRound("refill_again")
 	case open > 0 && !later.hasConsentToFewer():
-		k.Block("party.open", "refill_fewer", "还有 %d 个名额没有选出：请填写再次投票的得票（超过应到会人数的一半当选），或者经到会的半数以上同意减少名额", open)
+		ch.Block("party.open", "refill_fewer", "还有 %d 个名额没有选出：请填写再次投票的得票（超过应到会人数的一半当选），或者经到会的半数以上同意减少名额", open)
 	case len(t.elected) > 0:
-		k.Fine("party.elected", "refill", "%s当选", strings.Join(t.elected, "、"))
+		ch.Fine("party.elected", "refill", "%s当选", strings.Join(t.elected, "、"))
 	}
 }
 
 // checkRefillEntries checks the day and the rows of the later meeting, and reports whether it blocked nothing.
-func (k *checker) checkRefillEntries(later Form, elected []string) bool {
+func (ch *checker) checkRefillEntries(later Form, elected []string) bool {
 	names := slicex.Map(later.Votes, func(v Vote) string { return v.Name })
 	barred := without(names, without(names, slices.Concat(elected, later.droppedOut())))
 	switch {
 	case later.Held.IsZero():
-		k.Block("form.required", "runoff_held", "请填写再次开会的日期")
-	case later.Held.After(k.today) || later.Held.Before(k.form.Held):
-		k.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", k.form.Held.Long())
+		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
+	case later.Held.After(ch.today) || later.Held.Before(ch.form.Held):
+		ch.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", ch.form.Held.Long())
 	case later.Fewer > later.Present:
-		k.Block("party.fewer", "refill_fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", later.Fewer, later.Present)
+		ch.Block("party.fewer", "refill_fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", later.Fewer, later.Present)
 	case len(barred) > 0:
-		k.Block("party.votes", "refill", "%s已经当选，或者不再是候选人，请删去这一行", barred[0])
+		ch.Block("party.votes", "refill", "%s已经当选，或者不再是候选人，请删去这一行", barred[0])
 	default:
-		return k.requireAllVotes()
+		return ch.requireAllVotes()
 	}
 	return false
 }

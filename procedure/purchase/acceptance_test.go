@@ -14,15 +14,15 @@ var objection = purchasing.Opinion{Text: "听雨社区：不满意，送餐晚",
 // checkerAtAcceptance returns a checker whose first part has passed in the book, with the lines said. A community has objected to it.
 func checkerAtAcceptance(t *testing.T, version procedure.StepsVersion, said ...string) *checker {
 	t.Helper()
-	k := &checker{form: homeCare(t)}
-	k.form.Version = version
-	k.form.Parts = []Part{{Day: day(t, "2027-05-31")}}
-	k.Opinions = map[int][]purchasing.Opinion{1: {objection}}
+	ch := &checker{form: homeCare(t)}
+	ch.form.Version = version
+	ch.form.Parts = []Part{{Day: day(t, "2027-05-31")}}
+	ch.Opinions = map[int][]purchasing.Opinion{1: {objection}}
 	passed := purchasing.BookedMilestone{Due: day(t, "2027-05-31"), Said: said, Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}
-	k.Book = &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{passed}}
-	k.Accepted = CollectVerdicts(k.Book.Milestones)
-	k.form.Checked = k.Accepted
-	return k
+	ch.Book = &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{passed}}
+	ch.Accepted = CollectVerdicts(ch.Book.Milestones)
+	ch.form.Checked = ch.Accepted
+	return ch
 }
 
 func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
@@ -33,19 +33,19 @@ func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
 			Holder: procedure.Holder{UnitName: "听雨社区"}, Answer: procedure.Dissatisfied, Label: "不满意"})
 		answer.Note = "送餐晚"
 		asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Task: "t1", Stage: Opinion.Name, Lane: "1", Does: does})
-		k := checkerAtAcceptance(t, 1, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
-		k.Opinions = folded(t, asked, answer).Opinions
-		require.Equal(t, []string{want}, k.deriveAcceptance()["booked"].(Booked).Said)
+		ch := checkerAtAcceptance(t, 1, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
+		ch.Opinions = folded(t, asked, answer).Opinions
+		require.Equal(t, []string{want}, ch.deriveAcceptance()["booked"].(Booked).Said)
 	}
 }
 
 func TestAcceptanceBeforeAnObjection_IsConfirmedByHand(t *testing.T) {
 	t.Parallel()
 	for said, isHeard := range map[string]bool{objection.Text: true, "槐荫社区：满意": false} {
-		k := checkerAtAcceptance(t, 2, said)
-		require.Equal(t, isHeard, k.form.settlePart(State{Opinions: k.Opinions}, Acceptance.Name, k.Book).Closes)
-		k.checkAcceptanceItems()
-		require.Equal(t, isHeard, len(k.Findings) == 0, "%v", k.Findings)
+		ch := checkerAtAcceptance(t, 2, said)
+		require.Equal(t, isHeard, ch.form.settlePart(State{Opinions: ch.Opinions}, Acceptance.Name, ch.Book).Closes)
+		ch.checkAcceptanceItems()
+		require.Equal(t, isHeard, len(ch.Findings) == 0, "%v", ch.Findings)
 	}
 }
 

@@ -72,31 +72,31 @@ func (a Agency) labelAgent(name string) string {
 
 // checkAgency blocks an agent who edits the mandate or acts after it expired. Otherwise, if the form names an agency, it runs
 // own, the stage's check of the agency, which may be nil.
-func (k *checker) checkAgency(own func(*checker)) {
-	a := k.form.Agency
+func (ch *checker) checkAgency(own func(*checker)) {
+	a := ch.form.Agency
 	switch {
-	case k.ByAgent && a != k.Stored.Agency:
-		k.Block("purchase.agency", "agency", "委托的内容和代理费由采购单位填写，代理机构不能修改")
+	case ch.ByAgent && a != ch.Stored.Agency:
+		ch.Block("purchase.agency", "agency", "委托的内容和代理费由采购单位填写，代理机构不能修改")
 	case a == (Agency{}):
-	case k.ByAgent && a.Until.Before(k.Today):
-		k.Block("purchase.agency", "", "委托已于%s到期，这一步请采购单位自己办理", a.Until.Long())
+	case ch.ByAgent && a.Until.Before(ch.Today):
+		ch.Block("purchase.agency", "", "委托已于%s到期，这一步请采购单位自己办理", a.Until.Long())
 	case own != nil:
-		own(k)
+		own(ch)
 	}
 }
 
 // checkAgencyMandate checks the agency's details, mandate and fee, and the agent's account. It checks nothing if the user is an agent.
-func (k *checker) checkAgencyMandate() {
-	if !k.ByAgent {
-		k.checkAgencyTerms()
-		k.checkAgentAccount()
+func (ch *checker) checkAgencyMandate() {
+	if !ch.ByAgent {
+		ch.checkAgencyTerms()
+		ch.checkAgentAccount()
 	}
 }
 
-func (k *checker) blockAgencyAsQualifiedBidder() {
-	a := k.form.Agency
-	if slices.ContainsFunc(k.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(k.withOnlineOffer(b)) }) {
-		k.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
+func (ch *checker) blockAgencyAsQualifiedBidder() {
+	a := ch.form.Agency
+	if slices.ContainsFunc(ch.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(ch.withOnlineOffer(b)) }) {
+		ch.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
 	}
 }
 
@@ -106,51 +106,51 @@ func (a Agency) isPartOfBidder(b Bidder) bool {
 
 func (a Agency) firm() identity.Firm { return identity.Firm{Name: a.Name, Code: a.Code} }
 
-func (k *checker) checkAgencyTerms() {
-	a := k.form.Agency
-	k.checkCreditCode("agency", a.firm())
+func (ch *checker) checkAgencyTerms() {
+	a := ch.form.Agency
+	ch.checkCreditCode("agency", a.firm())
 	for _, field := range [][2]string{{a.Name, "名称"}, {a.Address, "地址"}, {a.Phone, "电话"}} {
 		if strings.TrimSpace(field[0]) == "" {
-			k.Block("form.required", "agency", "请填写代理机构的%s，公告里要写明；不委托代理的，把这一栏全部清空", field[1])
+			ch.Block("form.required", "agency", "请填写代理机构的%s，公告里要写明；不委托代理的，把这一栏全部清空", field[1])
 		}
 	}
 	switch {
 	case strings.TrimSpace(a.Mandate) == "" || a.Until.IsZero():
-		k.Block("purchase.agency", "agency", "委托代理须有书面协议：请写明委托的范围、权限和截止日期（%s第十六条）", lawDetail)
-	case a.Until.Before(k.Today):
-		k.Block("purchase.agency", "agency", "委托已于%s到期：续签了的请改截止日期，不再委托的把这一栏全部清空", a.Until.Long())
-	case a.Until.Before(k.form.Start) || a.Until.Before(k.form.Open):
-		k.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理", a.Until.Long())
+		ch.Block("purchase.agency", "agency", "委托代理须有书面协议：请写明委托的范围、权限和截止日期（%s第十六条）", lawDetail)
+	case a.Until.Before(ch.Today):
+		ch.Block("purchase.agency", "agency", "委托已于%s到期：续签了的请改截止日期，不再委托的把这一栏全部清空", a.Until.Long())
+	case a.Until.Before(ch.form.Start) || a.Until.Before(ch.form.Open):
+		ch.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理", a.Until.Long())
 	}
-	if a.Fee < 0 || (a.Fee > 0 && a.Fee >= k.form.Budget) {
-		k.Block("purchase.agency", "agency", "代理费不能是负数，也不能达到预算金额，请核对")
+	if a.Fee < 0 || (a.Fee > 0 && a.Fee >= ch.form.Budget) {
+		ch.Block("purchase.agency", "agency", "代理费不能是负数，也不能达到预算金额，请核对")
 	}
 }
 
 // checkAgentAccount blocks the form's agent unless exactly one agent account has that name. If none is named, it warns if accounts exist.
-func (k *checker) checkAgentAccount() {
-	names := slicex.Map(k.Agents, func(p procedure.Person) string { return p.Name })
-	a := k.form.Agency
-	switch found := len(a.peopleWithAgentName(k.Agents)); {
+func (ch *checker) checkAgentAccount() {
+	names := slicex.Map(ch.Agents, func(p procedure.Person) string { return p.Name })
+	a := ch.form.Agency
+	switch found := len(a.peopleWithAgentName(ch.Agents)); {
 	case a.Agent == "":
 		if len(names) > 0 {
-			k.Warn("purchase.agent", "agency", "没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s", strings.Join(names, "、"))
+			ch.Warn("purchase.agent", "agency", "没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s", strings.Join(names, "、"))
 		}
 	case len(names) == 0:
-		k.Block("purchase.agent", "agency", "本街道还没有「采购代理」岗位的账号：请系统管理员为%s开设，或者不填经办人，由街道自己办理", a.Agent)
+		ch.Block("purchase.agent", "agency", "本街道还没有「采购代理」岗位的账号：请系统管理员为%s开设，或者不填经办人，由街道自己办理", a.Agent)
 	case found == 0:
-		k.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可以填：%s；也可以不填，由街道自己办理", a.Agent, strings.Join(names, "、"))
+		ch.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可以填：%s；也可以不填，由街道自己办理", a.Agent, strings.Join(names, "、"))
 	case found > 1:
-		k.Block("purchase.agent", "agency", "本街道有 %d 个采购代理账号叫%s：请系统管理员在姓名后面注明机构", found, a.Agent)
+		ch.Block("purchase.agent", "agency", "本街道有 %d 个采购代理账号叫%s：请系统管理员在姓名后面注明机构", found, a.Agent)
 	}
 }
 
-func (k *checker) checkNoAgencyStaffOnCommittee() {
-	a := k.form.Agency
-	for _, judge := range k.form.Judges {
+func (ch *checker) checkNoAgencyStaffOnCommittee() {
+	a := ch.form.Agency
+	for _, judge := range ch.form.Judges {
 		tied := slices.ContainsFunc(judge.Ties, func(firm string) bool { return identity.SameName(firm, a.Name) })
 		if tied || (a.Agent != "" && identity.SameName(judge.Name, a.Agent)) {
-			k.Block("purchase.agency", "judges", "%s是代理机构的人员，不能参加本项目的评审，须更换（%s第四十七条）", judge.Name, lawTender)
+			ch.Block("purchase.agency", "judges", "%s是代理机构的人员，不能参加本项目的评审，须更换（%s第四十七条）", judge.Name, lawTender)
 		}
 	}
 }

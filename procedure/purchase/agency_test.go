@@ -17,45 +17,45 @@ func TestAgency(t *testing.T) {
 	today := calendar.Date{Year: 2027, Month: 3, Day: 1}
 	for name, c := range map[string]struct {
 		stage  string
-		change func(k *checker)
+		change func(ch *checker)
 		says   string // empty: it passes
 	}{
 		"complete":              {stage: "", change: func(*checker) {}, says: ""},
-		"none":                  {stage: "", change: func(k *checker) { k.form.Agency = Agency{} }, says: ""},
-		"no phone":              {stage: Start, change: func(k *checker) { k.form.Agency.Phone = " " }, says: "代理机构的电话"},
-		"no mandate":            {stage: "", change: func(k *checker) { k.form.Agency.Mandate = "" }, says: "书面协议"},
-		"expired":               {stage: Again.Name, change: func(k *checker) { k.Today = today.AddDays(91) }, says: "到期"},
-		"fee of the budget":     {stage: "", change: func(k *checker) { k.form.Agency.Fee = k.form.Budget }, says: "代理费"},
-		"unknown agent":         {stage: "", change: func(k *checker) { k.form.Agency.Agent = "王五" }, says: "可以填：李代"},
-		"no account":            {stage: "", change: func(k *checker) { k.Agents = nil }, says: "请系统管理员为李代开设"},
-		"namesakes":             {stage: "", change: func(k *checker) { k.Agents = append(k.Agents, k.Agents[0]) }, says: "2 个采购代理账号"},
-		"agent publishes":       {stage: Start, change: func(k *checker) { k.ByAgent = true }, says: ""},
-		"agent raises the fee":  {stage: Start, change: func(k *checker) { k.ByAgent, k.form.Agency.Fee = true, 9000_00 }, says: "代理机构不能修改"},
-		"agent after the term":  {stage: Open, change: func(k *checker) { k.ByAgent, k.Today = true, today.AddDays(91) }, says: "采购单位自己办理"},
-		"buyer after the term":  {stage: Open, change: func(k *checker) { k.Today = today.AddDays(91) }, says: ""},
-		"agency qualifies":      {stage: Open, change: func(k *checker) { k.form.Bidders = []Bidder{{Name: "正信 招标", Passed: true}} }, says: "不能同时是供应商"},
-		"agency is unqualified": {stage: Open, change: func(k *checker) { k.form.Bidders = []Bidder{{Name: "正信招标"}} }, says: ""},
-		"another qualifies":     {stage: Open, change: func(k *checker) { k.form.Bidders = []Bidder{{Name: "甲", Passed: true}} }, says: ""},
-		"no fee":                {stage: "", change: func(k *checker) { k.form.Agency.Fee = 0 }, says: ""},
-		"agency in a consortium": {stage: Open, change: func(k *checker) {
-			k.form.Bidders = []Bidder{{Name: "甲", Passed: true, Members: []purchasing.ConsortiumMember{{Name: "甲"}, {Name: "正信招标"}}}}
+		"none":                  {stage: "", change: func(ch *checker) { ch.form.Agency = Agency{} }, says: ""},
+		"no phone":              {stage: Start, change: func(ch *checker) { ch.form.Agency.Phone = " " }, says: "代理机构的电话"},
+		"no mandate":            {stage: "", change: func(ch *checker) { ch.form.Agency.Mandate = "" }, says: "书面协议"},
+		"expired":               {stage: Again.Name, change: func(ch *checker) { ch.Today = today.AddDays(91) }, says: "到期"},
+		"fee of the budget":     {stage: "", change: func(ch *checker) { ch.form.Agency.Fee = ch.form.Budget }, says: "代理费"},
+		"unknown agent":         {stage: "", change: func(ch *checker) { ch.form.Agency.Agent = "王五" }, says: "可以填：李代"},
+		"no account":            {stage: "", change: func(ch *checker) { ch.Agents = nil }, says: "请系统管理员为李代开设"},
+		"namesakes":             {stage: "", change: func(ch *checker) { ch.Agents = append(ch.Agents, ch.Agents[0]) }, says: "2 个采购代理账号"},
+		"agent publishes":       {stage: Start, change: func(ch *checker) { ch.ByAgent = true }, says: ""},
+		"agent raises the fee":  {stage: Start, change: func(ch *checker) { ch.ByAgent, ch.form.Agency.Fee = true, 9000_00 }, says: "代理机构不能修改"},
+		"agent after the term":  {stage: Open, change: func(ch *checker) { ch.ByAgent, ch.Today = true, today.AddDays(91) }, says: "采购单位自己办理"},
+		"buyer after the term":  {stage: Open, change: func(ch *checker) { ch.Today = today.AddDays(91) }, says: ""},
+		"agency qualifies":      {stage: Open, change: func(ch *checker) { ch.form.Bidders = []Bidder{{Name: "正信 招标", Passed: true}} }, says: "不能同时是供应商"},
+		"agency is unqualified": {stage: Open, change: func(ch *checker) { ch.form.Bidders = []Bidder{{Name: "正信招标"}} }, says: ""},
+		"another qualifies":     {stage: Open, change: func(ch *checker) { ch.form.Bidders = []Bidder{{Name: "甲", Passed: true}} }, says: ""},
+		"no fee":                {stage: "", change: func(ch *checker) { ch.form.Agency.Fee = 0 }, says: ""},
+		"agency in a consortium": {stage: Open, change: func(ch *checker) {
+			ch.form.Bidders = []Bidder{{Name: "甲", Passed: true, Members: []purchasing.ConsortiumMember{{Name: "甲"}, {Name: "正信招标"}}}}
 		}, says: "不能同时是供应商"},
-		"agent judges":     {stage: Reported, change: func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "李代"}} }, says: "不能参加"},
-		"colleague judges": {stage: Reported, change: func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "赵六", Ties: []string{"正信招标"}}} }, says: "不能参加"},
-		"stranger judges":  {stage: Reported, change: func(k *checker) { k.form.Judges = []rules.Assessor{{Name: "赵六"}} }, says: ""},
+		"agent judges":     {stage: Reported, change: func(ch *checker) { ch.form.Judges = []rules.Assessor{{Name: "李代"}} }, says: "不能参加"},
+		"colleague judges": {stage: Reported, change: func(ch *checker) { ch.form.Judges = []rules.Assessor{{Name: "赵六", Ties: []string{"正信招标"}}} }, says: "不能参加"},
+		"stranger judges":  {stage: Reported, change: func(ch *checker) { ch.form.Judges = []rules.Assessor{{Name: "赵六"}} }, says: ""},
 	} {
 		form := Form{Budget: 960_000_00, Agency: Agency{Name: "正信招标", Address: "江宁路 8 号", Phone: "010-5550100", Mandate: "公告、开标、组织评审",
 			Until: today.AddDays(90), Fee: 8000_00, Agent: "李代"}}
-		k := checker{form: form, Context: Context{Today: today, Stored: form, Agents: []procedure.Person{{User: "li", Name: "李代"}}}}
-		c.change(&k)
-		k.checkAgency(stageChecks[c.stage].agency)
+		ch := checker{form: form, Context: Context{Today: today, Stored: form, Agents: []procedure.Person{{User: "li", Name: "李代"}}}}
+		c.change(&ch)
+		ch.checkAgency(stageChecks[c.stage].agency)
 		if c.says == "" {
-			require.Empty(t, k.Findings, name)
+			require.Empty(t, ch.Findings, name)
 			continue
 		}
-		require.Len(t, k.Findings, 1, name)
-		require.Equal(t, procedure.Block, k.Findings[0].Level, name)
-		require.Contains(t, k.Findings[0].Message, c.says, name)
+		require.Len(t, ch.Findings, 1, name)
+		require.Equal(t, procedure.Block, ch.Findings[0].Level, name)
+		require.Contains(t, ch.Findings[0].Message, c.says, name)
 	}
 }
 

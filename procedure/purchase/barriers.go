@@ -59,20 +59,20 @@ func (f Form) findBarriers() (found procedure.Findings) {
 }
 
 // doubtUnreviewedBarriers records the barriers that an answer publishes without a review. If it leads to a review, it only warns of them.
-func (k *checker) doubtUnreviewedBarriers() {
-	known := k.Stored.findBarriers()
-	isReviewed := k.form.findLapse(Invitation.Name, k.Stored).Reviews
-	for _, barrier := range k.form.findBarriers() {
+func (ch *checker) doubtUnreviewedBarriers() {
+	known := ch.Stored.findBarriers()
+	isReviewed := ch.form.findLapse(Invitation.Name, ch.Stored).Reviews
+	for _, barrier := range ch.form.findBarriers() {
 		if !slices.Contains(known, barrier) {
 			barrier.Doubt = !isReviewed
-			k.Findings = append(k.Findings, barrier)
+			ch.Findings = append(ch.Findings, barrier)
 		}
 	}
 }
 
 // checkLateBarriers runs doubtUnreviewedBarriers at a stage that may enter scoring rules without a review.
-func (k *checker) checkLateBarriers() {
-	if k.form.Has(LateScoring) {
-		k.doubtUnreviewedBarriers()
+func (ch *checker) checkLateBarriers() {
+	if ch.form.Has(LateScoring) {
+		ch.doubtUnreviewedBarriers()
 	}
 }

@@ -93,8 +93,8 @@ func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) 
 }
 
 // openingProposals proposes the online and the counted offers as the list of bidders.
-func (k *checker) openingProposals() map[string]any {
-	received := k.receivedBidders()
+func (ch *checker) openingProposals() map[string]any {
+	received := ch.receivedBidders()
 	if len(received) == 0 {
 		return nil
 	}
@@ -125,18 +125,18 @@ func IsResent(f procedure.Finding, reached []string, stored, sent json.RawMessag
 	return (f.Code == "form.fixed" || f.Code == "form.later") && (isCleared || isUnopened)
 }
 
-// deriveOpening completes the bidders in k.form. It returns the fields to store: the bidders if changed, whether two
+// deriveOpening completes the bidders in ch.form. It returns the fields to store: the bidders if changed, whether two
 // suffice, and nils that clear the count and what an earlier round has left.
-func (k *checker) deriveOpening() map[string]any {
+func (ch *checker) deriveOpening() map[string]any {
 	derived := withRoundCleared(nil)
-	typed := k.form.Bidders
-	k.completeBidders()
-	k.form.Bidders = k.withoutUnopenedPrices()
-	if !reflect.DeepEqual(typed, k.form.Bidders) {
-		derived["bidders"] = k.form.Bidders
+	typed := ch.form.Bidders
+	ch.completeBidders()
+	ch.form.Bidders = ch.withoutUnopenedPrices()
+	if !reflect.DeepEqual(typed, ch.form.Bidders) {
+		derived["bidders"] = ch.form.Bidders
 	}
-	k.form.LeftOver = k.isLeftOver()
-	if k.form.LeftOver {
+	ch.form.LeftOver = ch.isLeftOver()
+	if ch.form.LeftOver {
 		derived["left_over"] = true
 	}
 	return derived
@@ -240,87 +240,87 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 }
 
 // checkPublishedSupplier blocks qualifying any supplier but the one named in the single-source notice.
-func (k *checker) checkPublishedSupplier() {
-	f := k.form
+func (ch *checker) checkPublishedSupplier() {
+	f := ch.form
 	for _, b := range f.Bidders {
-		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !f.Sole.firm().Same(k.withOnlineOffer(b).firm()) {
-			k.Block("purchase.sole_source", "bidders", "公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
+		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !f.Sole.firm().Same(ch.withOnlineOffer(b).firm()) {
+			ch.Block("purchase.sole_source", "bidders", "公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
 				f.Sole.Supplier, b.Name)
 		}
 	}
 }
 
 // checkSoleSupplier blocks a single-source purchase with n > 1 suppliers. instead is the advice to the user.
-func (k *checker) checkSoleSupplier(field string, n int64, instead string) {
-	if k.form.Channel == rules.SoleSource && n > 1 {
-		k.Block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
+func (ch *checker) checkSoleSupplier(field string, n int64, instead string) {
+	if ch.form.Channel == rules.SoleSource && n > 1 {
+		ch.Block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
 	}
 }
 
-func (k *checker) checkCreditCode(field string, firm identity.Firm) {
+func (ch *checker) checkCreditCode(field string, firm identity.Firm) {
 	if _, valid := identity.CreditCode(firm.Code); firm.Code != "" && !valid {
-		k.Block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
+		ch.Block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
 	}
 }
 
-// findOnlineOffer returns the index of firm's offer in k.Offered. It adds a blocking finding if several match, or one under another name.
-func (k *checker) findOnlineOffer(field string, firm identity.Firm) (index int, found bool) {
-	all := onlineFirms(k.Offered)
-	return k.requireSingleMatch(field, firm, all, firm.Find(all))
+// findOnlineOffer returns the index of firm's offer in ch.Offered. It adds a blocking finding if several match, or one under another name.
+func (ch *checker) findOnlineOffer(field string, firm identity.Firm) (index int, found bool) {
+	all := onlineFirms(ch.Offered)
+	return ch.requireSingleMatch(field, firm, all, firm.Find(all))
 }
 
 // requireSingleMatch returns the only index in matches, which are indexes into among. It blocks several matches, and a match
 // under another name; found is false for none or several.
-func (k *checker) requireSingleMatch(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
+func (ch *checker) requireSingleMatch(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
 	switch {
 	case len(matches) == 0:
 		return 0, false
 	case len(matches) > 1:
-		k.Block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项", len(matches), firm.Name)
+		ch.Block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项", len(matches), firm.Name)
 		return 0, false
 	}
 	if known := among[matches[0]]; !identity.SameName(known.Name, firm.Name) {
-		k.Block("purchase.code", field, "统一社会信用代码 %s 是%s的，不是%s的", known.Code, known.Name, firm.Name)
+		ch.Block("purchase.code", field, "统一社会信用代码 %s 是%s的，不是%s的", known.Code, known.Name, firm.Name)
 	}
 	return matches[0], true
 }
 
 // receivedBidders returns a row for each online offer and each counted paper offer. That of a withheld offer only
 // names the supplier.
-func (k *checker) receivedBidders() []Bidder {
-	proposed := *k
+func (ch *checker) receivedBidders() []Bidder {
+	proposed := *ch
 	proposed.form.Bidders = nil
-	for _, o := range k.Offered {
+	for _, o := range ch.Offered {
 		proposed.form.Bidders = append(proposed.form.Bidders, Bidder{Name: o.Name, Code: o.Code, Price: o.Fen})
 	}
-	if !k.areOffersWithheld() {
+	if !ch.areOffersWithheld() {
 		proposed.completeBidders()
 	}
-	return append(proposed.form.Bidders, slicex.Map(k.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
+	return append(proposed.form.Bidders, slicex.Map(ch.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
 }
 
 // withOnlineOffer returns b with the credit code and the price of its online offer, if it has one.
-func (k *checker) withOnlineOffer(b Bidder) Bidder {
-	if at := b.firm().Find(onlineFirms(k.Offered)); len(at) == 1 && !k.isSecondBid(b, k.Offered[at[0]]) {
-		b.Code, b.Price = k.Offered[at[0]].Code, k.Offered[at[0]].Fen
+func (ch *checker) withOnlineOffer(b Bidder) Bidder {
+	if at := b.firm().Find(onlineFirms(ch.Offered)); len(at) == 1 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
+		b.Code, b.Price = ch.Offered[at[0]].Code, ch.Offered[at[0]].Fen
 	}
 	return b
 }
 
 // isLeftOver reports whether the form is an approved negotiation with the only two suppliers of the tender before it:
 // those who bid, or else those whose bids stood (财政部令第74号 art. 27).
-func (k *checker) isLeftOver() bool {
-	f := k.form
-	if f.Channel != rules.Negotiation || !rules.NamesApproval(f.Approval) || f.countQualified() != 2 || len(k.Rounds) < 2 {
+func (ch *checker) isLeftOver() bool {
+	f := ch.form
+	if f.Channel != rules.Negotiation || !rules.NamesApproval(f.Approval) || f.countQualified() != 2 || len(ch.Rounds) < 2 {
 		return false
 	}
-	failed := k.Rounds[len(k.Rounds)-2]
+	failed := ch.Rounds[len(ch.Rounds)-2]
 	was, err := Parse(cmp.Or(failed.Evaluation, failed.Opening, &procedure.Moment{}).Form) // a round without an opening has no form
 	if err != nil || was.Channel != rules.Tender {
 		return false
 	}
 	left := was.qualifiedFirms()
-	if was.hasTooFewToOpen(k.rule) {
+	if was.hasTooFewToOpen(ch.rule) {
 		left = was.bidderFirms()
 	} else if failed.Evaluation != nil {
 		left = slicex.Map(slices.DeleteFunc(slices.Clone(was.Offers), func(o Offer) bool { return o.Void }), was.firmOf)

@@ -80,13 +80,13 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 }
 
 // doubtOpenChallenges raises a doubt for each 质疑 and 投诉 that is undecided at the opening, after which the documents cannot change.
-func (k *checker) doubtOpenChallenges() {
+func (ch *checker) doubtOpenChallenges() {
 	var seen []string
-	for _, child := range k.Children {
-		isDecided := slices.ContainsFunc(k.Outcomes, func(o procedure.ChildNews) bool { return o.Case == child.Case })
+	for _, child := range ch.Children {
+		isDecided := slices.ContainsFunc(ch.Outcomes, func(o procedure.ChildNews) bool { return o.Case == child.Case })
 		if (child.Kind == Challenge || child.Kind == Complaint) && !isDecided && !slices.Contains(seen, child.Case) {
 			seen = append(seen, child.Case)
-			k.Doubt("purchase.challenged", "bidders", "%s 还没有办结：开标以后采购文件不能再改，它成立又影响结果的，只能重新采购", child.Case)
+			ch.Doubt("purchase.challenged", "bidders", "%s 还没有办结：开标以后采购文件不能再改，它成立又影响结果的，只能重新采购", child.Case)
 		}
 	}
 }

@@ -64,16 +64,18 @@ type checker struct {
 }
 
 // blockOnRuleError adds err, if not nil, as a blocking finding. figures are rule pack keys; it cites the local documents that set them.
-func (k *checker) blockOnRuleError(field string, err error, figures ...string) {
-	if own, ok := errors.AsType[*rules.Error](k.Pack.Local.Annotate(err, figures...)); ok {
-		k.Block(own.Code, field, "%s", own.Text)
+func (ch *checker) blockOnRuleError(field string, err error, figures ...string) {
+	if own, ok := errors.AsType[*rules.Error](ch.Pack.Local.Annotate(err, figures...)); ok {
+		ch.Block(own.Code, field, "%s", own.Text)
 	} else if err != nil {
-		k.Block("purchase.rule", field, "%v", err)
+		ch.Block("purchase.rule", field, "%v", err)
 	}
 }
 
-func (k *checker) legalArticleOfFigure(key string) string { return k.Pack.Figures[key].Source.Article }
-func (k *checker) figure(key string) int64                { return k.Pack.Figures[key].Value }
+func (ch *checker) legalArticleOfFigure(key string) string {
+	return ch.Pack.Figures[key].Source.Article
+}
+func (ch *checker) figure(key string) int64 { return ch.Pack.Figures[key].Value }
 
 // stageCheck holds the functions that process the form at a stage. They run in the order of the fields; each may be nil.
 type stageCheck struct {
@@ -122,39 +124,39 @@ var stageChecks = map[string]stageCheck{
 
 // Check validates a form at a stage, and returns the findings with the proposed and derived fields. The empty stage is the filing.
 func Check(f Form, stage string, c Context) (result procedure.Check) {
-	k := checker{Context: c, form: f}
+	ch := checker{Context: c, form: f}
 	var err error
-	k.rule, err = rules.NewPurchaseRule(c.Pack.Values())
-	k.blockOnRuleError("", err)
+	ch.rule, err = rules.NewPurchaseRule(c.Pack.Values())
+	ch.blockOnRuleError("", err)
 	at := stageChecks[stage]
 	if at.propose != nil {
-		result.Proposed = at.propose(&k)
+		result.Proposed = at.propose(&ch)
 	}
-	for _, renewed := range k.renewOutdatedDays(stage) {
+	for _, renewed := range ch.renewOutdatedDays(stage) {
 		result.Proposed = withValue(result.Proposed, renewed.field, renewed.day)
 		result.Outdated = append(result.Outdated, renewed.field)
 	}
 	if at.derive != nil {
-		result.Derived = at.derive(&k)
+		result.Derived = at.derive(&ch)
 	}
 	if at.check != nil {
-		at.check(&k)
+		at.check(&ch)
 	}
-	k.checkAgency(at.agency)
-	result.Findings = k.Findings
-	result.Next = k.describeNext(stage)
+	ch.checkAgency(at.agency)
+	result.Findings = ch.Findings
+	result.Next = ch.describeNext(stage)
 	return result
 }
 
 // filingProposals proposes the street's last contact or else the filer, the first method that the amount allows, the earliest day of
 // the notice, and a year of service from the month after the planned signing.
-func (k *checker) filingProposals() map[string]any {
-	proposed := k.LastUsed.Contact.addToProposals(withText(nil, "contact.name", k.FilerName), "contact")
-	proposed = withValue(proposed, "start", k.earliestStart())
-	if from := k.usualFirstDay(k.forecastStart(cmp.Or(k.form.Start, k.earliestStart()))); !from.IsZero() {
-		proposed["from"], proposed["until"] = from, cmp.Or(k.form.From, from).AddMonths(12).AddDays(-1)
+func (ch *checker) filingProposals() map[string]any {
+	proposed := ch.LastUsed.Contact.addToProposals(withText(nil, "contact.name", ch.FilerName), "contact")
+	proposed = withValue(proposed, "start", ch.earliestStart())
+	if from := ch.usualFirstDay(ch.forecastStart(cmp.Or(ch.form.Start, ch.earliestStart()))); !from.IsZero() {
+		proposed["from"], proposed["until"] = from, cmp.Or(ch.form.From, from).AddMonths(12).AddDays(-1)
 	}
-	if choice, err := k.allowedChannels(); err == nil && k.form.Channel == "" {
+	if choice, err := ch.allowedChannels(); err == nil && ch.form.Channel == "" {
 		return withValue(proposed, "channel", choice.Open[0])
 	}
 	return proposed
@@ -162,12 +164,12 @@ func (k *checker) filingProposals() map[string]any {
 
 // usualFirstDay returns the first day of the month after the signing, if the notice is published on start. It is zero
 // until the method is chosen.
-func (k *checker) usualFirstDay(start calendar.Date) calendar.Date {
-	if k.form.Channel.Label() == "" {
+func (ch *checker) usualFirstDay(start calendar.Date) calendar.Date {
+	if ch.form.Channel.Label() == "" {
 		return calendar.Date{}
 	}
-	chosen := map[string]calendar.Date{Open: k.safeOpeningDay(start)}
-	plan, _ := planning.MakePlan(k.Calendar, planning.Draft{Channel: k.form.Channel, Start: start, Today: k.Today, Chosen: chosen}, k.Pack)
+	chosen := map[string]calendar.Date{Open: ch.safeOpeningDay(start)}
+	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{Channel: ch.form.Channel, Start: start, Today: ch.Today, Chosen: chosen}, ch.Pack)
 	signing, found := plan.Step(Signed)
 	if !found || signing.Day.IsZero() { // checkStartDay says why
 		return calendar.Date{}
@@ -176,88 +178,88 @@ func (k *checker) usualFirstDay(start calendar.Date) calendar.Date {
 }
 
 // earliestStart returns the first working day on which the notice can follow the consultation and the intention.
-func (k *checker) earliestStart() calendar.Date {
-	f, day := k.form, k.Today.AddDays(int(k.figure("opinions"))+1)
+func (ch *checker) earliestStart() calendar.Date {
+	f, day := ch.form, ch.Today.AddDays(int(ch.figure("opinions"))+1)
 	if UnderProcurementLaw(f.Channel) && !f.Urgent {
-		day = calendar.Later(day, cmp.Or(f.IntentOn, day).AddDays(int(k.figure("intent"))))
+		day = calendar.Later(day, cmp.Or(f.IntentOn, day).AddDays(int(ch.figure("intent"))))
 	}
-	day, _ = k.Calendar.AddWorkdays(day.AddDays(-1), 1)
+	day, _ = ch.Calendar.AddWorkdays(day.AddDays(-1), 1)
 	return day
 }
 
-func (k *checker) checkInitialForm() {
-	k.checkCeilingAgainstBudget()
-	k.RequireText("title", "项目名称", k.form.Title, 60)
-	k.RequireText("item", "采购品目", k.form.Item, 60)
-	k.checkNature()
-	k.checkCommunities()
-	k.RequireText("need", "需求", k.form.Need, 5000)
-	k.checkServiceTerm()
-	k.checkTermAfterNotice(k.form.Start, nil)
-	k.requireBudgetLine()
-	if k.form.IsLot() || k.form.IsRenewal() { // its filing has copied the survey
-		k.checkSurveyIsPast()
+func (ch *checker) checkInitialForm() {
+	ch.checkCeilingAgainstBudget()
+	ch.RequireText("title", "项目名称", ch.form.Title, 60)
+	ch.RequireText("item", "采购品目", ch.form.Item, 60)
+	ch.checkNature()
+	ch.checkCommunities()
+	ch.RequireText("need", "需求", ch.form.Need, 5000)
+	ch.checkServiceTerm()
+	ch.checkTermAfterNotice(ch.form.Start, nil)
+	ch.requireBudgetLine()
+	if ch.form.IsLot() || ch.form.IsRenewal() { // its filing has copied the survey
+		ch.checkSurveyIsPast()
 	}
-	if err := rules.CheckMoney("预算金额", k.form.Budget); err != nil {
-		k.blockOnRuleError("budget", err)
+	if err := rules.CheckMoney("预算金额", ch.form.Budget); err != nil {
+		ch.blockOnRuleError("budget", err)
 	} else {
-		k.blockOnRuleError("deposit", k.rule.CheckBidBond(k.form.Deposit, k.form.Budget))
-		k.checkProcurementMethod()
-		k.checkReserve()
-		k.checkStartDay()
+		ch.blockOnRuleError("deposit", ch.rule.CheckBidBond(ch.form.Deposit, ch.form.Budget))
+		ch.checkProcurementMethod()
+		ch.checkReserve()
+		ch.checkStartDay()
 	}
-	k.checkCommonTerms()
+	ch.checkCommonTerms()
 }
 
-func (k *checker) checkCommunities() {
-	if len(k.form.Communities) == 0 {
-		k.Block("form.required", "communities", "请选择服务哪些社区")
+func (ch *checker) checkCommunities() {
+	if len(ch.form.Communities) == 0 {
+		ch.Block("form.required", "communities", "请选择服务哪些社区")
 	}
-	i := slices.IndexFunc(k.form.Communities, func(code string) bool { return !slices.Contains(k.Communities, code) })
+	i := slices.IndexFunc(ch.form.Communities, func(code string) bool { return !slices.Contains(ch.Communities, code) })
 	if i >= 0 {
-		k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
+		ch.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
 	}
 }
 
-func (k *checker) requireBudgetLine() {
-	if strings.TrimSpace(k.form.BudgetLine) == "" {
-		k.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
+func (ch *checker) requireBudgetLine() {
+	if strings.TrimSpace(ch.form.BudgetLine) == "" {
+		ch.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
 	}
 }
 
 // checkRefiledFields checks the title, communities, budget and deposit, where the form changes the stored ones. What stays may have
 // been derived for a lot, or name a community that has since been merged.
-func (k *checker) checkRefiledFields() {
-	f, was := k.form, k.Stored
+func (ch *checker) checkRefiledFields() {
+	f, was := ch.form, ch.Stored
 	if f.Title != was.Title {
-		k.RequireText("title", "项目名称", f.Title, 60)
+		ch.RequireText("title", "项目名称", f.Title, 60)
 	}
 	if !slices.Equal(f.Communities, was.Communities) {
-		k.checkCommunities()
+		ch.checkCommunities()
 	}
 	if f.BudgetLine != was.BudgetLine {
-		k.requireBudgetLine()
+		ch.requireBudgetLine()
 	}
 	switch err := rules.CheckMoney("预算金额", f.Budget); {
 	case f.Budget == was.Budget && f.Deposit == was.Deposit:
 	case err != nil:
-		k.blockOnRuleError("budget", err)
+		ch.blockOnRuleError("budget", err)
 	case was.IsLot() && f.Budget > was.Budget:
-		k.Block("purchase.lots_sum", "budget", "采购包的预算是整个项目预算的一部分，不能在这里增加。不够的，请选择「不再采购」，另行发起采购")
+		ch.Block("purchase.lots_sum", "budget", "采购包的预算是整个项目预算的一部分，不能在这里增加。不够的，请选择「不再采购」，另行发起采购")
 	default:
-		k.blockOnRuleError("deposit", k.rule.CheckBidBond(f.Deposit, f.Budget))
+		ch.blockOnRuleError("deposit", ch.rule.CheckBidBond(f.Deposit, f.Budget))
 	}
 }
 
 // checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, contact, qualifications, intention.
-func (k *checker) checkCommonTerms() {
-	k.checkLots()
-	k.checkRenewals()
-	k.Findings = append(k.Findings, k.form.Contact.Check("contact", "采购单位")...)
-	k.checkLength("qualifications", "特定资格要求", k.form.Qualifications, 2000)
-	k.Findings = append(k.Findings, k.form.findBarriers()...)
-	if k.form.IntentOn.After(k.Today) {
-		k.Block("purchase.intent_on", "intent_on", "这里只填已经公开的日期，不能晚于今天；还没有公开的不填")
+func (ch *checker) checkCommonTerms() {
+	ch.checkLots()
+	ch.checkRenewals()
+	ch.Findings = append(ch.Findings, ch.form.Contact.Check("contact", "采购单位")...)
+	ch.checkLength("qualifications", "特定资格要求", ch.form.Qualifications, 2000)
+	ch.Findings = append(ch.Findings, ch.form.findBarriers()...)
+	if ch.form.IntentOn.After(ch.Today) {
+		ch.Block("purchase.intent_on", "intent_on", "这里只填已经公开的日期，不能晚于今天；还没有公开的不填")
 	}
 }
 
@@ -268,76 +270,76 @@ var prohibitedNatures = map[string]string{
 }
 
 // checkNature blocks the form if Nature, the kind of thing bought, is missing or may not be bought as a service (goods, hiring and so on).
-func (k *checker) checkNature() {
-	switch what, forbidden := prohibitedNatures[k.form.Nature]; {
+func (ch *checker) checkNature() {
+	switch what, forbidden := prohibitedNatures[ch.form.Nature]; {
 	case forbidden:
-		k.Findings = append(k.Findings, procedure.Finding{Level: procedure.Block, Code: "purchase.never", Field: "nature", Stops: true,
+		ch.Findings = append(ch.Findings, procedure.Finding{Level: procedure.Block, Code: "purchase.never", Field: "nature", Stops: true,
 			Message: fmt.Sprintf("%s不得纳入政府购买服务（%s第十条）", what, lawService)})
-	case k.form.Nature != "service":
-		k.Block("form.required", "nature", "请选择买的是什么")
+	case ch.form.Nature != "service":
+		ch.Block("form.required", "nature", "请选择买的是什么")
 	}
 }
 
 // checkServiceTerm limits the service to one year, or to three if its content, funding and price are steady.
-func (k *checker) checkServiceTerm() {
-	f := k.form
+func (ch *checker) checkServiceTerm() {
+	f := ch.form
 	if f.From.IsZero() || f.Until.IsZero() {
-		purchasing.RequireTerm(&k.Findings, "服务", f.From, f.Until)
+		purchasing.RequireTerm(&ch.Findings, "服务", f.From, f.Until)
 		return
 	}
-	k.blockOnRuleError("until", k.rule.CheckTerm(f.serviceTerm()), "term", "term_long")
+	ch.blockOnRuleError("until", ch.rule.CheckTerm(f.serviceTerm()), "term", "term_long")
 }
 
 // allowedChannels returns the methods allowed for the budget plus the purchases of the same item in the year the service begins.
-func (k *checker) allowedChannels() (rules.ChannelChoice, error) {
-	f := k.form
-	day := cmp.Or(f.Start, k.Today)
-	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(k.WholeBudget, f.Budget), BudgetYear: f.From.Year,
-		Approved: rules.NamesApproval(f.Approval)}, purchasing.CountedWith(f.Channel, k.Earlier), k.Pack.Limits())
+func (ch *checker) allowedChannels() (rules.ChannelChoice, error) {
+	f := ch.form
+	day := cmp.Or(f.Start, ch.Today)
+	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(ch.WholeBudget, f.Budget), BudgetYear: f.From.Year,
+		Approved: rules.NamesApproval(f.Approval)}, purchasing.CountedWith(f.Channel, ch.Earlier), ch.Pack.Limits())
 }
 
-func (k *checker) checkProcurementMethod() {
-	if rules.CheckApproval(k.form.Approval) != nil {
-		k.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准办理", k.form.Approval)
+func (ch *checker) checkProcurementMethod() {
+	if rules.CheckApproval(ch.form.Approval) != nil {
+		ch.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准办理", ch.form.Approval)
 	}
-	if k.form.Channel == "" {
-		k.Block("form.required", "channel", "请选择采购方式")
+	if ch.form.Channel == "" {
+		ch.Block("form.required", "channel", "请选择采购方式")
 		return
 	}
-	choice, err := k.allowedChannels()
+	choice, err := ch.allowedChannels()
 	if err == nil {
-		err = choice.Check(k.form.Channel)
+		err = choice.Check(ch.form.Channel)
 	}
-	k.blockOnRuleError("channel", err, rules.PurchaseLimit, rules.TenderThreshold)
+	ch.blockOnRuleError("channel", err, rules.PurchaseLimit, rules.TenderThreshold)
 	if err == nil {
-		k.warnOfSimilarItems()
+		ch.warnOfSimilarItems()
 	}
 }
 
 // warnOfSimilarItems warns if adding the year's purchases of similar items would rule out the chosen method.
-func (k *checker) warnOfSimilarItems() {
-	merged := *k
-	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
-	if choice, err := merged.allowedChannels(); err == nil && choice.Check(k.form.Channel) != nil {
-		k.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), errorMessage(choice.Check(k.form.Channel)))
+func (ch *checker) warnOfSimilarItems() {
+	merged := *ch
+	merged.Earlier = purchasing.MergeSimilar(ch.Earlier, ch.form.Item)
+	if choice, err := merged.allowedChannels(); err == nil && choice.Check(ch.form.Channel) != nil {
+		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), errorMessage(choice.Check(ch.form.Channel)))
 	}
 }
 
 // checkStartDay checks that the notice day is not past, and leaves time to publish the intention (采购意向) first.
-func (k *checker) checkStartDay() {
-	f := k.form
+func (ch *checker) checkStartDay() {
+	f := ch.form
 	if f.Channel.Label() == "" {
 		return
 	}
-	p, err := planning.MakePlan(k.Calendar, planning.Draft{Channel: f.Channel, Start: f.Start, Today: k.Today}, k.Pack)
+	p, err := planning.MakePlan(ch.Calendar, planning.Draft{Channel: f.Channel, Start: f.Start, Today: ch.Today}, ch.Pack)
 	switch {
 	case err != nil:
-		k.Block("purchase.start", "start", "请填写哪天发布采购公告")
-	case f.Start.Before(k.Today):
-		k.Block("purchase.start", "start", "采购公告的日期不能早于今天")
+		ch.Block("purchase.start", "start", "请填写哪天发布采购公告")
+	case f.Start.Before(ch.Today):
+		ch.Block("purchase.start", "start", "采购公告的日期不能早于今天")
 	case f.needsIntent():
-		if s, _ := p.Step(Intent); s.Latest.Before(k.Today) {
-			k.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), k.figure("intent"), k.legalArticleOfFigure("intent"))
+		if s, _ := p.Step(Intent); s.Latest.Before(ch.Today) {
+			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), ch.figure("intent"), ch.legalArticleOfFigure("intent"))
 		}
 	}
 }

@@ -11,269 +11,269 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// deriveEvaluation completes the report in k.form, and returns the fields to store, including how each final price was submitted.
-func (k *checker) deriveEvaluation() (derived map[string]any) {
-	k.form, derived = completeReport(k.form, k.Context)
-	return withText(derived, "final_record", k.describeFinalPrices())
+// deriveEvaluation completes the report in ch.form, and returns the fields to store, including how each final price was submitted.
+func (ch *checker) deriveEvaluation() (derived map[string]any) {
+	ch.form, derived = completeReport(ch.form, ch.Context)
+	return withText(derived, "final_record", ch.describeFinalPrices())
 }
 
 // checkEvaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
-func (k *checker) checkEvaluation() {
-	f := k.form
-	k.checkMeetingDay()
-	k.checkCommittee()
-	k.checkExpertsAreOutsiders()
-	k.warnOfOutlyingMarks()
-	k.checkLateBarriers()
+func (ch *checker) checkEvaluation() {
+	f := ch.form
+	ch.checkMeetingDay()
+	ch.checkCommittee()
+	ch.checkExpertsAreOutsiders()
+	ch.warnOfOutlyingMarks()
+	ch.checkLateBarriers()
 	undecided := procedure.Block // 财政部令第87号 art. 37
-	if k.IsRecheck {             // the committee has gone, and a corrected name or price can make another sign
+	if ch.IsRecheck {            // the committee has gone, and a corrected name or price can make another sign
 		undecided = procedure.Warn
 	}
-	k.Findings = append(k.Findings, CheckSigns(f.Signs, k.standings(), undecided, "勾选「响应无效」")...)
-	if !k.checkFinalPrices() {
+	ch.Findings = append(ch.Findings, CheckSigns(f.Signs, ch.standings(), undecided, "勾选「响应无效」")...)
+	if !ch.checkFinalPrices() {
 		return
 	}
 	if len(f.Offers) == 0 {
 		if len(f.Judges) > 0 || !f.isCompetitive() { // otherwise the report is not begun, and is blocked for its committee
-			k.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
+			ch.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		}
 		if f.Channel == rules.Tender {
-			k.demand("purchase.offer_left_out", "offers", "请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
+			ch.demand("purchase.offer_left_out", "offers", "请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
 		}
 		return
 	}
-	if !k.requirePrices() {
+	if !ch.requirePrices() {
 		return
 	}
-	k.checkSoleSupplier("offers", f.countValid(), "只列出公示的那一家")
-	if !k.checkOffers() || !k.checkLowOffers() {
+	ch.checkSoleSupplier("offers", f.countValid(), "只列出公示的那一家")
+	if !ch.checkOffers() || !ch.checkLowOffers() {
 		return
 	}
-	if err := f.checkEnoughSuppliers(k.rule, k.Pack, f.countValid()); err != nil {
-		if f.hasFailed(k.rule, k.Pack) {
-			k.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
+	if err := f.checkEnoughSuppliers(ch.rule, ch.Pack, f.countValid()); err != nil {
+		if f.hasFailed(ch.rule, ch.Pack) {
+			ch.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
 			return
 		}
-		k.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.countValid())
+		ch.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.countValid())
 	}
-	k.checkSizeDeclarations()
-	if !k.checkScoringAsPublished() {
+	ch.checkSizeDeclarations()
+	if !ch.checkScoringAsPublished() {
 		return
 	}
 	if len(f.Criteria) > 0 && len(f.Sheets) == 0 && isScored(f.Channel) {
-		k.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
+		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
 		return
 	}
 	if _, err := ReadSheets(f.Sheets); err != nil {
-		k.blockOnRuleError("sheets", err)
+		ch.blockOnRuleError("sheets", err)
 		return
 	}
-	ranked, err := f.Ranked(k.rule)
-	k.blockOnRuleError("offers", err)
+	ranked, err := f.Ranked(ch.rule)
+	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
-	k.checkTies(ranked)
-	first, found := f.candidateAt(k.rule, 1)
+	ch.checkTies(ranked)
+	first, found := f.candidateAt(ch.rule, 1)
 	if found && f.isReserved() && !f.Has(AllDeclareSize) && f.lacksDeclaration(first) {
-		k.Block("purchase.declaration", "offers", "请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
+		ch.Block("purchase.declaration", "offers", "请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
 	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
-			k.Fine("purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
+			ch.Fine("purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
 		}
 	}
-	k.checkLateScoring()
-	if want := f.rankingText(k.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != k.Stored.Ranking {
-		k.Block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
+	ch.checkLateScoring()
+	if want := f.rankingText(ch.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != ch.Stored.Ranking {
+		ch.Block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
 	}
 }
 
 // checkCommittee checks the committee's size and its members' conflicts of interest with bidders.
-func (k *checker) checkCommittee() {
-	f := k.form
+func (ch *checker) checkCommittee() {
+	f := ch.form
 	var names []string
 	codes := map[string]string{} // names by credit code
 	for _, b := range f.Bidders {
-		for _, firm := range k.withOnlineOffer(b).firmAndMembers() {
+		for _, firm := range ch.withOnlineOffer(b).firmAndMembers() {
 			code, _ := identity.CreditCode(firm.Code)
 			names, codes[code] = append(names, firm.Name), firm.Name
 		}
 	}
-	for _, fault := range k.rule.CheckCommittee(k.committeeFor(f.Budget), names) {
-		k.Block(fault.Code, "judges", "%s", fault.Text)
+	for _, fault := range ch.rule.CheckCommittee(ch.committeeFor(f.Budget), names) {
+		ch.Block(fault.Code, "judges", "%s", fault.Text)
 		if len(f.Judges) == 0 { // the share of experts adds nothing to the missing members
 			break
 		}
 	}
-	k.warnOfCommitteeOfLot()
+	ch.warnOfCommitteeOfLot()
 	for _, judge := range f.Judges {
 		for _, tie := range judge.Ties {
 			code, valid := identity.CreditCode(tie)
 			switch {
 			case valid && codes[code] != "":
-				k.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）", judge.Name, codes[code], lawDetail)
+				ch.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）", judge.Name, codes[code], lawDetail)
 			case valid && codes[""] != "":
-				k.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
+				ch.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
 			}
 		}
-		at := slices.IndexFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) })
+		at := slices.IndexFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) })
 		if at >= 0 {
-			k.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, k.Offered[at].Name, lawDetail)
+			ch.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, ch.Offered[at].Name, lawDetail)
 		}
 	}
 }
 
-func (k *checker) committeeFor(budget int64) rules.Committee {
-	return rules.Committee{Channel: k.form.Channel, Budget: budget, AtTender: budget >= k.Pack.Limits().Tender*100, Members: k.form.Judges}
+func (ch *checker) committeeFor(budget int64) rules.Committee {
+	return rules.Committee{Channel: ch.form.Channel, Budget: budget, AtTender: budget >= ch.Pack.Limits().Tender*100, Members: ch.form.Judges}
 }
 
 // warnOfCommitteeOfLot warns of a committee that is large enough for its lot, but not for the whole purchase. It does not block,
 // because the articles speak of a project and do not mention lots.
-func (k *checker) warnOfCommitteeOfLot() {
-	members := int64(len(k.form.Judges))
-	forLot, _ := k.rule.CommitteeSize(k.committeeFor(k.form.Budget))
-	forWhole, article := k.rule.CommitteeSize(k.committeeFor(k.WholeBudget))
+func (ch *checker) warnOfCommitteeOfLot() {
+	members := int64(len(ch.form.Judges))
+	forLot, _ := ch.rule.CommitteeSize(ch.committeeFor(ch.form.Budget))
+	forWhole, article := ch.rule.CommitteeSize(ch.committeeFor(ch.WholeBudget))
 	if forLot <= members && members < forWhole {
-		k.Warn(rules.CodeCommittee, "judges", "按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）。能不能按本包的预算算，请向财政部门确认",
-			rules.Yuan(k.WholeBudget), forWhole, members, article)
+		ch.Warn(rules.CodeCommittee, "judges", "按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）。能不能按本包的预算算，请向财政部门确认",
+			rules.Yuan(ch.WholeBudget), forWhole, members, article)
 	}
 }
 
 // hasRecordedPrice reports whether the last price of o's bidder is on record, from the opening or from a call for final prices.
-func (k *checker) hasRecordedPrice(o Offer) bool {
-	matches := identity.Firm{Name: o.Name, Code: o.Code}.Find(k.form.bidderFirms())
+func (ch *checker) hasRecordedPrice(o Offer) bool {
+	matches := identity.Firm{Name: o.Name, Code: o.Code}.Find(ch.form.bidderFirms())
 	if len(matches) != 1 { // checkOffers blocks it
 		return false
 	}
-	b := k.form.Bidders[matches[0]]
-	if priceIsFinal(k.form.Channel) {
-		return k.withOnlineOffer(b).Price > 0
+	b := ch.form.Bidders[matches[0]]
+	if priceIsFinal(ch.form.Channel) {
+		return ch.withOnlineOffer(b).Price > 0
 	}
-	final, _ := k.finalPriceOf(b)
+	final, _ := ch.finalPriceOf(b)
 	return final > 0
 }
 
 // requirePrices blocks offers without a price, and reports whether there is none. A void offer needs only a price that is on record.
-func (k *checker) requirePrices() bool {
+func (ch *checker) requirePrices() bool {
 	var missing []string
-	for _, o := range k.form.Offers {
-		if o.Price == 0 && (!o.Void || k.hasRecordedPrice(o)) {
-			missing = append(missing, k.form.offerLabel(o))
+	for _, o := range ch.form.Offers {
+		if o.Price == 0 && (!o.Void || ch.hasRecordedPrice(o)) {
+			missing = append(missing, ch.form.offerLabel(o))
 		}
 	}
 	if len(missing) == 0 {
 		return true
 	}
 	way := "请照开标记录填写"
-	if isNegotiated(k.form.Channel) {
+	if isNegotiated(ch.form.Channel) {
 		way = "先「" + FinalCall.Title + "」，由供应商自己在网上提交；当场交了书面报价的，照报价单填写"
-	} else if !priceIsFinal(k.form.Channel) {
+	} else if !priceIsFinal(ch.form.Channel) {
 		way = "请填写商定的价格"
 	}
 	level := procedure.Block
-	if len(k.form.Judges) == 0 && k.form.isCompetitive() { // the report is not begun, and is blocked for its committee
+	if len(ch.form.Judges) == 0 && ch.form.isCompetitive() { // the report is not begun, and is blocked for its committee
 		level = procedure.Fine
 	}
-	k.Add(level, rules.CodeMoney, "offers", "%s还没有报价：%s", strings.Join(missing, "、"), way)
+	ch.Add(level, rules.CodeMoney, "offers", "%s还没有报价：%s", strings.Join(missing, "、"), way)
 	return false
 }
 
 // checkOffers checks each offer's bidder, price and claimed firm size, and warns of omitted bidders. It reports whether it blocked nothing.
-func (k *checker) checkOffers() bool {
-	f, before := k.form, len(k.Findings)
+func (ch *checker) checkOffers() bool {
+	f, before := ch.form, len(ch.Findings)
 	bidders := f.bidderFirms()
 	listed := make([]bool, len(bidders))
 	for _, o := range f.Offers {
 		ref := identity.Firm{Name: o.Name, Code: o.Code}
-		k.checkCreditCode("offers", ref)
+		ch.checkCreditCode("offers", ref)
 		matches := ref.Find(bidders)
-		at, found := k.requireSingleMatch("offers", ref, bidders, matches)
+		at, found := ch.requireSingleMatch("offers", ref, bidders, matches)
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
-			k.Block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
+			ch.Block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
 		default:
 			listed[at] = true
-			k.checkOffer(o, f.Bidders[at])
-			k.checkSizeClaim(o, f.Bidders[at])
+			ch.checkOffer(o, f.Bidders[at])
+			ch.checkSizeClaim(o, f.Bidders[at])
 		}
 	}
 	for i, b := range f.Bidders {
 		if b.Passed && !listed[i] {
-			k.warnOfOmittedBidder(b)
+			ch.warnOfOmittedBidder(b)
 		}
 	}
-	return !slices.ContainsFunc(k.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
 }
 
 // warnOfOmittedBidder warns of a qualified bidder that the report omits. A supplier may leave a negotiation, but a tender bid or
 // the lowest quote should be ranked or struck out with a reason, unless it exceeds the ceiling or the round fails anyway.
-func (k *checker) warnOfOmittedBidder(b Bidder) {
+func (ch *checker) warnOfOmittedBidder(b Bidder) {
 	const code = "purchase.offer_left_out"
-	f, name := k.form, k.form.offerLabel(Offer{Name: b.Name, Code: b.Code})
-	price, basis := k.withOnlineOffer(b).Price, lawTender+"第五十八条"
+	f, name := ch.form, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})
+	price, basis := ch.withOnlineOffer(b).Price, lawTender+"第五十八条"
 	if f.Channel == rules.BelowLimit {
 		basis = "本平台设定"
 	}
 	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
 	switch {
 	case !priceIsFinal(f.Channel):
-		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
+		ch.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
 	case f.Channel == rules.Tender && !f.Has(OptionalDetails):
-		k.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）", name, basis)
-	case price > f.Limit(), f.hasFailed(k.rule, k.Pack), f.Channel == rules.BelowLimit && !lowest:
-		k.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
+		ch.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）", name, basis)
+	case price > f.Limit(), f.hasFailed(ch.rule, ch.Pack), f.Channel == rules.BelowLimit && !lowest:
+		ch.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
 	default:
-		k.demand(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
-		k.Doubt(code, "offers", "有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
+		ch.demand(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
+		ch.Doubt(code, "offers", "有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
 	}
 }
 
 // checkOffer checks an offer's price against the limit and the price that bidder b submitted, and that a void offer has a reason.
-func (k *checker) checkOffer(o Offer, b Bidder) {
-	f := k.form
-	name := k.form.offerLabel(o)
+func (ch *checker) checkOffer(o Offer, b Bidder) {
+	f := ch.form
+	name := ch.form.offerLabel(o)
 	submitted := b.Price
-	if at, found := k.findOnlineOffer("offers", f.firmOf(o)); found {
-		submitted = k.Offered[at].Fen
-	} else if sealed := k.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
-		k.Block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
+	if at, found := ch.findOnlineOffer("offers", f.firmOf(o)); found {
+		submitted = ch.Offered[at].Fen
+	} else if sealed := ch.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
+		ch.Block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
 	}
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
-		k.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
-		k.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
+		ch.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+		ch.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
 	case !o.Void && o.Price > f.Limit():
-		k.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimitReason(o.Price), lawTender)
+		ch.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimitReason(o.Price), lawTender)
 	}
 	switch corrected := correctionGrounds[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
-		k.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
+		ch.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
 	case submitted == 0 && priceIsFinal(f.Channel):
-		k.Warn("purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
+		ch.Warn("purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
 	case submitted == 0 || submitted == o.Price:
 	case !priceIsFinal(f.Channel) && o.Price < submitted: // that is what a final price is for
 	case !priceIsFinal(f.Channel):
-		k.Warn("purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
+		ch.Warn("purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
 	case !corrected || strings.TrimSpace(o.CorrectionNote) == "":
-		k.Block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
+		ch.Block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
 			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)
 	default:
-		k.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), correctionGrounds[o.Correction])
+		ch.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), correctionGrounds[o.Correction])
 	}
 }
 
 // checkLowOffers blocks the first abnormally low offer that has no explanation, and reports whether it blocked nothing.
-func (k *checker) checkLowOffers() bool {
-	low, err := k.form.lowOffers(k.rule)
-	k.blockOnRuleError("offers", err)
+func (ch *checker) checkLowOffers() bool {
+	low, err := ch.form.lowOffers(ch.rule)
+	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return false
 	}
 	for _, l := range low {
-		if strings.TrimSpace(k.form.offerByLabel(l.Bidder).Proof) == "" {
-			k.Block(rules.CodeLowReview, "offers", "%s", l.Text)
+		if strings.TrimSpace(ch.form.offerByLabel(l.Bidder).Proof) == "" {
+			ch.Block(rules.CodeLowReview, "offers", "%s", l.Text)
 			return false
 		}
 	}
@@ -281,43 +281,43 @@ func (k *checker) checkLowOffers() bool {
 }
 
 // offerProposals suggests a report row for each qualified bidder that has not withdrawn, with its fixed or final price and verdict.
-func (k *checker) offerProposals() []map[string]any {
+func (ch *checker) offerProposals() []map[string]any {
 	offers := []map[string]any{}
-	for _, b := range k.form.Bidders {
-		final, left := k.finalPriceOf(b)
+	for _, b := range ch.form.Bidders {
+		final, left := ch.finalPriceOf(b)
 		if !b.Passed || left {
 			continue
 		}
-		known := k.withOnlineOffer(b)
+		known := ch.withOnlineOffer(b)
 		offer := map[string]any{"name": b.Name}
 		if code := cmp.Or(b.Code, known.Code); code != "" {
 			offer["code"] = code
 		}
-		if known.Price > 0 && priceIsFinal(k.form.Channel) {
+		if known.Price > 0 && priceIsFinal(ch.form.Channel) {
 			offer["price"] = known.Price
 		} else if final > 0 {
 			offer["price"] = final
 		}
-		k.proposeSizeAndValidity(offer, known)
+		ch.proposeSizeAndValidity(offer, known)
 		offers = append(offers, offer)
 	}
 	return offers
 }
 
 // evaluationProposals proposes the meeting day, the committee of another lot, the offers and the ranking.
-func (k *checker) evaluationProposals() map[string]any {
-	f, proposed := completeReport(k.form, k.Context)
-	proposed["meeting.day"] = k.usualMeetingDay()
-	if len(f.Judges) == 0 && len(k.SiblingJudges) > 0 {
-		proposed["judges"] = k.SiblingJudges
+func (ch *checker) evaluationProposals() map[string]any {
+	f, proposed := completeReport(ch.form, ch.Context)
+	proposed["meeting.day"] = ch.usualMeetingDay()
+	if len(f.Judges) == 0 && len(ch.SiblingJudges) > 0 {
+		proposed["judges"] = ch.SiblingJudges
 	}
 	if len(f.Offers) == 0 && len(f.Judges) == 0 { // with a committee, an empty list is an answer
 		delete(proposed, "ranking")
-		proposed["offers"] = k.offerProposals()
+		proposed["offers"] = ch.offerProposals()
 		return proposed
 	}
-	if len(k.Finals.Rounds) > 0 && !k.Finals.Sealed { // the committee may have been entered while the prices were sealed
-		proposed["offers"] = k.offerProposals()
+	if len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed { // the committee may have been entered while the prices were sealed
+		proposed["offers"] = ch.offerProposals()
 	}
 	return proposed
 }

@@ -456,7 +456,7 @@ func TestTheLowestQuoteMustBeListed(t *testing.T) {
 	t.Parallel()
 	const warned, blocked, doubted = "warn purchase.offer_left_out offers", "block purchase.offer_left_out offers", "doubt purchase.offer_left_out offers"
 	quote := func(fen int64) func(*trial) { return func(r *trial) { r.Bidders[3].Price = fen } }
-	checkRows(t, func(r *trial) { r.Channel = rules.BelowLimit }, func(k *checker) { k.warnOfOmittedBidder(k.form.Bidders[3]) },
+	checkRows(t, func(r *trial) { r.Channel = rules.BelowLimit }, func(ch *checker) { ch.warnOfOmittedBidder(ch.form.Bidders[3]) },
 		when("as low as the lowest", quote(864_000_00), blocked, doubted),
 		when("a fen more", quote(864_000_01), warned),
 		when("no price", quote(0), warned),

@@ -227,7 +227,7 @@ func TestTheStreetsPeopleAreNoDrawnExperts(t *testing.T) {
 
 func TestAPriceOverTheLimitIsRecordedAtTheOpening(t *testing.T) {
 	t.Parallel()
-	checkRows(t, func(r *trial) { r.Bidders[0].Price = r.Budget + 1 }, func(k *checker) { k.warnOfPriceOverLimit(k.form.Bidders[0]) },
+	checkRows(t, func(r *trial) { r.Bidders[0].Price = r.Budget + 1 }, func(ch *checker) { ch.warnOfPriceOverLimit(ch.form.Bidders[0]) },
 		when("a first price", unchanged, "warn purchase.over_limit bidders: 以最后报价为准"),
 		when("a tender's", func(r *trial) { r.Channel = rules.Tender }, "warn purchase.over_limit bidders: 第六十三条"),
 		when("at the limit", func(r *trial) { r.Budget++ }),

@@ -20,9 +20,9 @@ var reviewedSubjects = regexp.MustCompile(`评分|打分|分值|价格分|价格
 
 // checkClarification blocks a text of the stage Change that quotes reviewed terms or sets a barrier. It raises a doubt about one that
 // only mentions them. The replaced text is a quotation if more than half of it, or longMatch letters of it, are from those terms.
-func (k *checker) checkClarification() {
+func (ch *checker) checkClarification() {
 	const shortMatch, longMatch = 4, 8 // letters in a row
-	f, reviewed := k.form, k.Stored.reviewedWording()
+	f, reviewed := ch.form, ch.Stored.reviewedWording()
 	replaced := len([]rune(keepLetters(f.ChangeWas)))
 	quoted := min(max(replaced/2+1, shortMatch), longMatch, replaced)
 	barred := cmp.Or(findSharedWords(f.ChangeWas, reviewed, quoted), findSharedWords(f.Change, reviewed, longMatch))
@@ -39,9 +39,9 @@ func (k *checker) checkClarification() {
 		lawNeed + "第三十四条）"
 	switch {
 	case barred != "":
-		k.Block("purchase.change_reviewed", "change", "“%s”涉及审查过的内容，不能在这里直接公布。%s。只是顺延时间、改地点的，请删去这几个字", barred, remedy)
+		ch.Block("purchase.change_reviewed", "change", "“%s”涉及审查过的内容，不能在这里直接公布。%s。只是顺延时间、改地点的，请删去这几个字", barred, remedy)
 	case mentioned != "":
-		k.Doubt("purchase.change_mentions", "change", "“%s”可能涉及审查过的内容，请核对：这里只能解释，不能改变它们。%s", mentioned, remedy)
+		ch.Doubt("purchase.change_mentions", "change", "“%s”可能涉及审查过的内容，请核对：这里只能解释，不能改变它们。%s", mentioned, remedy)
 	}
 }
 

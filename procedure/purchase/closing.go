@@ -57,38 +57,38 @@ func (f Form) ClosingText() string { return ClosingText(f.Open, f.OpenAt) }
 func (f Facts) Closes() time.Time { return atHour(f.Open, f.OpenAt) }
 
 // checkHour blocks an unreadable time of day and warns of one before 07:00. It reports whether the time can be read.
-func (k *checker) checkHour(field, typed string) bool {
+func (ch *checker) checkHour(field, typed string) bool {
 	hour, ok := parseHour(typed)
 	switch {
 	case !ok:
-		k.Block("purchase.hour", field, "请按 24 小时制填写几点几分，如 09:30、14:00")
+		ch.Block("purchase.hour", field, "请按 24 小时制填写几点几分，如 09:30、14:00")
 	case hour < "07:00":
-		k.Warn("purchase.hour", field, "%s 是凌晨。下午的时间请按 24 小时制填写，如 14:00", hour)
+		ch.Warn("purchase.hour", field, "%s 是凌晨。下午的时间请按 24 小时制填写，如 14:00", hour)
 	}
 	return ok
 }
 
 // checkClosingHour runs checkHour on the closing hour, and adds a hint if offers close on earliest, the first day that the law allows.
-func (k *checker) checkClosingHour(earliest calendar.Date) {
-	f := k.form
-	if f.OpenAt != "" && k.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {
-		k.Fine("purchase.last_day", "open_at", "%s 截止，正好在法定期限的最后一天。这一天是否须满一整天没有定论，稳妥的是再晚一天", f.ClosingText())
+func (ch *checker) checkClosingHour(earliest calendar.Date) {
+	f := ch.form
+	if f.OpenAt != "" && ch.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {
+		ch.Fine("purchase.last_day", "open_at", "%s 截止，正好在法定期限的最后一天。这一天是否须满一整天没有定论，稳妥的是再晚一天", f.ClosingText())
 	}
 }
 
 // safeOpeningDay returns the first opening day after a notice on start about which checkClosingHour has no doubt; zero
 // if there is no plan.
-func (k *checker) safeOpeningDay(start calendar.Date) calendar.Date {
-	plan, _ := planning.MakePlan(k.Calendar, planning.Draft{Channel: k.form.Channel, Start: start, Today: k.Today}, k.Pack)
+func (ch *checker) safeOpeningDay(start calendar.Date) calendar.Date {
+	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{Channel: ch.form.Channel, Start: start, Today: ch.Today}, ch.Pack)
 	step, found := plan.Step(Open)
-	if found && step.Day == step.Earliest && k.form.isCompetitive() {
-		step.Day, _ = k.Calendar.AddWorkdays(step.Day, 1)
+	if found && step.Day == step.Earliest && ch.form.isCompetitive() {
+		step.Day, _ = ch.Calendar.AddWorkdays(step.Day, 1)
 	}
 	return step.Day
 }
 
-func (k *checker) checkClosingNotEarlier() {
-	f, was := k.form, k.Stored
+func (ch *checker) checkClosingNotEarlier() {
+	f, was := ch.form, ch.Stored
 	if _, ok := parseHour(f.OpenAt); f.Open.IsZero() || (f.OpenAt != "" && !ok) || !f.Closes().Before(was.Closes()) {
 		return
 	}
@@ -96,5 +96,5 @@ func (k *checker) checkClosingNotEarlier() {
 	if f.Open == was.Open {
 		field = "open_at"
 	}
-	k.Block("purchase.closing_earlier", field, "已经公告 %s 截止，更正只能推迟，不能提前", was.ClosingText())
+	ch.Block("purchase.closing_earlier", field, "已经公告 %s 截止，更正只能推迟，不能提前", was.ClosingText())
 }

@@ -25,9 +25,9 @@ func TestCollusionWarnsAtTheNextOpening(t *testing.T) {
 	after := func(decision purchasing.SignDecision) func(*trial) {
 		return func(r *trial) { r.c.State = failedWithSign(t, decision).state() }
 	}
-	qualifyAll := func(k *checker) {
-		for row := range k.form.Bidders {
-			k.checkQualification(row)
+	qualifyAll := func(ch *checker) {
+		for row := range ch.form.Bidders {
+			ch.checkQualification(row)
 		}
 	}
 	checkRows(t, unchanged, qualifyAll,

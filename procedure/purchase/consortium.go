@@ -54,19 +54,19 @@ func (f Form) consortiumRate() int64 {
 }
 
 // consortiumRateToPublish returns the price deduction for consortia: the one entered, else stored, else usual; 0 if none applies.
-func (k *checker) consortiumRateToPublish(usual int64) int64 {
-	if !k.form.deductsForConsortia() {
+func (ch *checker) consortiumRateToPublish(usual int64) int64 {
+	if !ch.form.deductsForConsortia() {
 		return 0
 	}
-	return cmp.Or(k.form.ConsortiumDeduction, k.Stored.ConsortiumDeduction, usual)
+	return cmp.Or(ch.form.ConsortiumDeduction, ch.Stored.ConsortiumDeduction, usual)
 }
 
-func (k *checker) checkConsortiumDeduction() {
-	switch f := k.form; {
+func (ch *checker) checkConsortiumDeduction() {
+	switch f := ch.form; {
 	case f.deductsForConsortia():
-		k.blockOnRuleError("consortium_deduction", k.rule.CheckDeduction(rules.Scoring{Deduction: k.rule.SmallLeast, ConsortiumDeduction: f.ConsortiumDeduction}))
+		ch.blockOnRuleError("consortium_deduction", ch.rule.CheckDeduction(rules.Scoring{Deduction: ch.rule.SmallLeast, ConsortiumDeduction: f.ConsortiumDeduction}))
 	case f.ConsortiumDeduction != 0 && f.isCompetitive():
-		k.Warn(rules.CodeScoring, "consortium_deduction", "不接受联合体或者已经预留份额的，没有联合体的价格扣除：填写的比例不会公布，也不会使用")
+		ch.Warn(rules.CodeScoring, "consortium_deduction", "不接受联合体或者已经预留份额的，没有联合体的价格扣除：填写的比例不会公布，也不会使用")
 	}
 }
 
@@ -160,19 +160,19 @@ func (b Bidder) withLead() Bidder {
 }
 
 // isSecondBid reports whether b is a firm's extra paper bid: b's members differ from the online offer sealed, and another row's match it.
-func (k *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
-	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(k.form.Bidders, func(o Bidder) bool {
+func (ch *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
+	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(ch.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)
 	})
 }
 
-// completeBidders fills in, in k.form, what the user need not enter: the members of a consortium that bid online, the lead of one
+// completeBidders fills in, in ch.form, what the user need not enter: the members of a consortium that bid online, the lead of one
 // that bid on paper, and why a bidder is excluded.
-func (k *checker) completeBidders() {
-	k.form.Bidders = slices.Clone(k.form.Bidders)
-	rows := k.form.Bidders
+func (ch *checker) completeBidders() {
+	ch.form.Bidders = slices.Clone(ch.form.Bidders)
+	rows := ch.form.Bidders
 	for i, b := range rows {
-		for _, o := range k.Offered {
+		for _, o := range ch.Offered {
 			if len(o.Members) > 0 && identity.SameName(b.Name, purchasing.BidderName(o.Name, o.Members)) {
 				b.Name = o.Name
 			}
@@ -180,51 +180,51 @@ func (k *checker) completeBidders() {
 		rows[i] = b.withLead()
 	}
 	for i, b := range rows {
-		at := b.firm().Find(onlineFirms(k.Offered))
-		if len(at) == 1 && len(b.Members) == 0 && !k.isSecondBid(b, k.Offered[at[0]]) {
-			rows[i].Members = k.Offered[at[0]].Members
+		at := b.firm().Find(onlineFirms(ch.Offered))
+		if len(at) == 1 && len(b.Members) == 0 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
+			rows[i].Members = ch.Offered[at[0]].Members
 			rows[i] = rows[i].withLead()
 		}
 	}
 	for i, b := range rows {
 		if !b.Passed && strings.TrimSpace(b.Why) == "" {
-			rows[i].Why = k.exclusionReason(i)
+			rows[i].Why = ch.exclusionReason(i)
 		}
 	}
 }
 
 // checkConsortium checks a row's members against its online offer. A qualified paper bid must list them completely.
-func (k *checker) checkConsortium(b Bidder) {
+func (ch *checker) checkConsortium(b Bidder) {
 	const code = purchasing.CodeConsortium
-	if at := b.firm().Find(onlineFirms(k.Offered)); len(at) == 1 && !k.isSecondBid(b, k.Offered[at[0]]) {
-		switch sealed := k.Offered[at[0]].Members; {
+	if at := b.firm().Find(onlineFirms(ch.Offered)); len(at) == 1 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
+		switch sealed := ch.Offered[at[0]].Members; {
 		case len(sealed) == 0 && len(b.Members) > 0:
-			k.Block(code, "bidders", "%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
+			ch.Block(code, "bidders", "%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
 			return
 		case !sameMembers(b.Members, sealed):
-			k.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写", purchasing.BidderName(b.Name, sealed))
+			ch.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写", purchasing.BidderName(b.Name, sealed))
 			return
 		case smallShare(b.Members) != smallShare(sealed):
-			k.Warn(code, "bidders", "%s在网上声明的小微企业份额是 %d%%，这里登记为 %d%%：请以《中小企业声明函》为准", b.Label(), smallShare(sealed), smallShare(b.Members))
+			ch.Warn(code, "bidders", "%s在网上声明的小微企业份额是 %d%%，这里登记为 %d%%：请以《中小企业声明函》为准", b.Label(), smallShare(sealed), smallShare(b.Members))
 		}
 	}
 	switch err := purchasing.CheckMembers(b.Members); {
 	case len(b.Members) == 0:
 		if strings.Contains(b.Name, "联合体") && b.Passed {
-			k.Warn(code, "bidders", "“%s”是联合体的，请在「联合体成员」里逐家登记，否则无法核对回避和重复参加", b.Name)
+			ch.Warn(code, "bidders", "“%s”是联合体的，请在「联合体成员」里逐家登记，否则无法核对回避和重复参加", b.Name)
 		}
 	case slices.Contains(memberNames(b.Members), ""):
-		k.Block(code, "bidders", "%s的联合体成员没有写名称", b.Name)
+		ch.Block(code, "bidders", "%s的联合体成员没有写名称", b.Name)
 	case !purchasing.MemberFirm(b.Members[0]).Same(b.firm()):
-		k.Block(code, "bidders", "%s是牵头方，也须列在「联合体成员」里，写明它的份额", b.Name)
+		ch.Block(code, "bidders", "%s是牵头方，也须列在「联合体成员」里，写明它的份额", b.Name)
 	case err != nil && b.Passed:
-		k.Block(code, "bidders", "%s：%s响应文件本身有误的，不勾选「通过资格审查」", b.Label(), errorMessage(err))
+		ch.Block(code, "bidders", "%s：%s响应文件本身有误的，不勾选「通过资格审查」", b.Label(), errorMessage(err))
 	}
 }
 
 // exclusionReason returns why the law excludes the bidder in a row; empty if nothing on record does.
-func (k *checker) exclusionReason(row int) string {
-	f, b := k.form, k.withOnlineOffer(k.form.Bidders[row])
+func (ch *checker) exclusionReason(row int) string {
+	f, b := ch.form, ch.withOnlineOffer(ch.form.Bidders[row])
 	switch {
 	case len(b.Members) > 0 && !f.AdmitsConsortia():
 		return "本次采购不接受联合体（" + lawTender + "第十九条）"
@@ -233,32 +233,32 @@ func (k *checker) exclusionReason(row int) string {
 	}
 	for _, firm := range b.firmAndMembers() {
 		for i, other := range f.Bidders {
-			if i != row && len(b.Members)+len(other.Members) > 0 && slices.ContainsFunc(k.withOnlineOffer(other).consentingFirms(), firm.Same) {
+			if i != row && len(b.Members)+len(other.Members) > 0 && slices.ContainsFunc(ch.withOnlineOffer(other).consentingFirms(), firm.Same) {
 				return firm.Name + "参加了联合体，又单独或者在另一个联合体里参加本次采购，相关的响应都无效（" + lawDetail + "第二十二条）"
 			}
 		}
 	}
-	return cmp.Or(k.refusalExclusion(b), f.reserveExclusion(b))
+	return cmp.Or(ch.refusalExclusion(b), f.reserveExclusion(b))
 }
 
-// checkQualification blocks qualifying k.form.Bidders[row] if the law excludes it. If only small firms may bid, it queries a missing code.
-func (k *checker) checkQualification(row int) {
-	b := k.withOnlineOffer(k.form.Bidders[row])
-	if r, found := k.findRefusal(b); found && b.Passed && !r.isBarred() {
-		k.Doubt("purchase.declined", "bidders", "第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
+// checkQualification blocks qualifying ch.form.Bidders[row] if the law excludes it. If only small firms may bid, it queries a missing code.
+func (ch *checker) checkQualification(row int) {
+	b := ch.withOnlineOffer(ch.form.Bidders[row])
+	if r, found := ch.findRefusal(b); found && b.Passed && !r.isBarred() {
+		ch.Doubt("purchase.declined", "bidders", "第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
 	}
-	if b.Passed && k.hasColluded(b) {
-		k.Doubt(codeColluded, "bidders", "第 %d 家供应商%s", row+1, colludedEarlier)
+	if b.Passed && ch.hasColluded(b) {
+		ch.Doubt(codeColluded, "bidders", "第 %d 家供应商%s", row+1, colludedEarlier)
 	}
-	switch why := k.exclusionReason(row); {
+	switch why := ch.exclusionReason(row); {
 	case !b.Passed:
 	case why != "":
 		wayOn := ""
-		if len(b.Members) == 0 && k.form.reserveExclusion(b) == "" && k.refusalExclusion(b) == "" {
+		if len(b.Members) == 0 && ch.form.reserveExclusion(b) == "" && ch.refusalExclusion(b) == "" {
 			wayOn = "；它没有在联合协议上签字盖章的，在那个联合体的成员里给它勾选「未签署联合协议」"
 		}
-		k.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
-	case k.form.isForSmallFirmsOnly() && b.Code == "":
-		k.Doubt("purchase.small_code", "bidders", "本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
+		ch.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
+	case ch.form.isForSmallFirmsOnly() && b.Code == "":
+		ch.Doubt("purchase.small_code", "bidders", "本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
 	}
 }

@@ -241,7 +241,7 @@ func TestTheMembersOfAConsortiumMatchItsOffer(t *testing.T) {
 		r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Members: members}}
 	}
 	const field = purchasing.CodeConsortium + " bidders: "
-	checkRows(t, func(r *trial) { r.Bidders[0].Code, r.Bidders[0].Members = codeA, members() }, func(k *checker) { k.checkConsortium(k.form.Bidders[0]) },
+	checkRows(t, func(r *trial) { r.Bidders[0].Code, r.Bidders[0].Members = codeA, members() }, func(ch *checker) { ch.checkConsortium(ch.form.Bidders[0]) },
 		when("as online", func(r *trial) { online(r, members()) }),
 		when("alone online", func(r *trial) { online(r, nil) }, "block "+field+"单独递交"),
 		when("other sizes", func(r *trial) {

@@ -27,17 +27,17 @@ var Count = procedure.Stage{Name: "count", Title: "清点纸质文件", Segment:
 const codeUnopened = "purchase.unopened"
 
 // checkCount blocks a supplier who would be counted twice. It doubts a count that opens the online offers.
-func (k *checker) checkCount() {
-	counted := onlineFirms(k.Offered)
-	for _, name := range k.form.OnPaper {
+func (ch *checker) checkCount() {
+	counted := onlineFirms(ch.Offered)
+	for _, name := range ch.form.OnPaper {
 		firm := identity.Firm{Name: name}
 		if oneLine(name) == "" || len(firm.Find(counted)) > 0 {
-			k.Block("purchase.name", "on_paper", "“%s”已经计入，每家只算一次；同名的两家，请直接在「%s」里登记", name, Opening.Title)
+			ch.Block("purchase.name", "on_paper", "“%s”已经计入，每家只算一次；同名的两家，请直接在「%s」里登记", name, Opening.Title)
 		}
 		counted = append(counted, firm)
 	}
-	if k.areOffersWithheld() && int64(len(counted)) >= k.rule.Suppliers {
-		k.Doubt("purchase.count_opens", "on_paper", "靠清点的纸质文件才够数，网上的文件开启以后不能再封上：纸质文件确实在截止以前收到了吗？")
+	if ch.areOffersWithheld() && int64(len(counted)) >= ch.rule.Suppliers {
+		ch.Doubt("purchase.count_opens", "on_paper", "靠清点的纸质文件才够数，网上的文件开启以后不能再封上：纸质文件确实在截止以前收到了吗？")
 	}
 }
 
@@ -76,16 +76,16 @@ func (s *State) countOffers(stage string, m procedure.Moment) error {
 }
 
 // areOffersWithheld reports whether there are online offers, of which only the bidders are known.
-func (k *checker) areOffersWithheld() bool { return len(k.Offered) > 0 && k.Offered[0].Withheld }
+func (ch *checker) areOffersWithheld() bool { return len(ch.Offered) > 0 && ch.Offered[0].Withheld }
 
 // withoutUnopenedPrices returns the bidders without what only an opened offer can show. Too few to open are only named.
 // A price that was typed for a sealed offer is not compared with it, because the answer would give that away.
-func (k *checker) withoutUnopenedPrices() []Bidder {
-	rows := slices.Clone(k.form.Bidders)
+func (ch *checker) withoutUnopenedPrices() []Bidder {
+	rows := slices.Clone(ch.form.Bidders)
 	for i, b := range rows {
-		if k.form.hasTooFewToOpen(k.rule) {
+		if ch.form.hasTooFewToOpen(ch.rule) {
 			rows[i] = Bidder{Name: b.Name, Code: b.Code, Members: b.Members}
-		} else if k.areOffersWithheld() && k.hasOnlineOffer(b) {
+		} else if ch.areOffersWithheld() && ch.hasOnlineOffer(b) {
 			rows[i].Price = 0
 		}
 	}

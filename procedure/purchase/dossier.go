@@ -228,16 +228,16 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed
 		return err
 	}
 	f := o.form
-	k := checker{Context: Context{Offered: offered, State: b.State}, form: f, rule: b.State.rule}
+	ch := checker{Context: Context{Offered: offered, State: b.State}, form: f, rule: b.State.rule}
 	if o.Draft && len(f.Bidders) == 0 {
-		f.Bidders, reviewed = k.receivedBidders(), false
+		f.Bidders, reviewed = ch.receivedBidders(), false
 	} else if o.Draft {
-		f.Bidders = k.withoutUnopenedPrices()
+		f.Bidders = ch.withoutUnopenedPrices()
 	}
-	opening := purchasing.Opening{Act: o.Act, Project: f.projectFacts(b.number), Unopened: f.isUnopened(k.rule)}
+	opening := purchasing.Opening{Act: o.Act, Project: f.projectFacts(b.number), Unopened: f.isUnopened(ch.rule)}
 	reviewed = reviewed && !opening.Unopened
 	for _, bidder := range f.Bidders {
-		known := k.withOnlineOffer(bidder)
+		known := ch.withOnlineOffer(bidder)
 		bid := purchasing.Bid{Name: bidder.Label(), Code: known.Code, Members: bidder.Members, First: known.Price}
 		if reviewed {
 			bid.Qualified = &bidder.Passed

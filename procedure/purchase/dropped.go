@@ -40,10 +40,10 @@ func (s State) listRefusals() (all []refusal) {
 func (r refusal) isBarred() bool { return UnderProcurementLaw(r.channel) && r.channel != rules.Tender }
 
 // findRefusal returns the refusal to sign of one of b's firms in an earlier round.
-func (k *checker) findRefusal(b Bidder) (refusal, bool) {
-	for _, r := range k.listRefusals() {
+func (ch *checker) findRefusal(b Bidder) (refusal, bool) {
+	for _, r := range ch.listRefusals() {
 		isRefuser := func(firm identity.Firm) bool { return slices.ContainsFunc(r.firms, firm.Same) }
-		if r.Round < len(k.Rounds) && slices.ContainsFunc(b.firmAndMembers(), isRefuser) {
+		if r.Round < len(ch.Rounds) && slices.ContainsFunc(b.firmAndMembers(), isRefuser) {
 			return r, true
 		}
 	}
@@ -51,8 +51,8 @@ func (k *checker) findRefusal(b Bidder) (refusal, bool) {
 }
 
 // refusalExclusion returns why its refusal to sign excludes a bidder; empty if it does not.
-func (k *checker) refusalExclusion(b Bidder) string {
-	r, found := k.findRefusal(b)
+func (ch *checker) refusalExclusion(b Bidder) string {
+	r, found := ch.findRefusal(b)
 	if !found || !r.isBarred() {
 		return ""
 	}

@@ -16,9 +16,9 @@ func TestAWinnerThatRefusedToSignIsBarredExceptFromATender(t *testing.T) {
 	after := func(channel rules.Channel) func(*trial) {
 		return func(r *trial) { r.c.State = courseOf(t, func(f *Form) { f.Channel = channel }).declined.fail().state() }
 	}
-	qualifyAll := func(k *checker) {
-		for row := range k.form.Bidders {
-			k.checkQualification(row)
+	qualifyAll := func(ch *checker) {
+		for row := range ch.form.Bidders {
+			ch.checkQualification(row)
 		}
 	}
 	checkRows(t, unchanged, qualifyAll,

@@ -35,57 +35,57 @@ func formatBeijingMinute(t time.Time) string {
 }
 
 // deriveFinalCall returns the computed form fields of a call for final prices: the normalised closing hour and the round number.
-func (k *checker) deriveFinalCall() map[string]any {
-	hour, _ := parseHour(k.form.FinalAt)
-	return map[string]any{"final_at": hour, "final_round": k.Finals.nextRound()}
+func (ch *checker) deriveFinalCall() map[string]any {
+	hour, _ := parseHour(ch.form.FinalAt)
+	return map[string]any{"final_at": hour, "final_round": ch.Finals.nextRound()}
 }
 
 // checkFinalCall checks a call for final prices: the closing time and the prices entered from paper.
-func (k *checker) checkFinalCall() {
-	f, finals := k.form, k.Finals
-	switch readable := k.checkHour("final_at", f.FinalAt); {
+func (ch *checker) checkFinalCall() {
+	f, finals := ch.form, ch.Finals
+	switch readable := ch.checkHour("final_at", f.FinalAt); {
 	case f.FinalDay.IsZero():
-		k.Block("form.required", "final_day", "请填写最后报价哪天截止")
+		ch.Block("form.required", "final_day", "请填写最后报价哪天截止")
 	case !readable:
 	case !f.finalUntil().After(finals.Now):
-		k.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间", formatBeijingMinute(f.finalUntil()))
-	case finals.Sealed && f.finalUntil().Before(k.Stored.finalUntil()):
-		k.Warn("purchase.final_earlier", "final_at", "原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商", formatBeijingMinute(k.Stored.finalUntil()))
+		ch.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间", formatBeijingMinute(f.finalUntil()))
+	case finals.Sealed && f.finalUntil().Before(ch.Stored.finalUntil()):
+		ch.Warn("purchase.final_earlier", "final_at", "原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商", formatBeijingMinute(ch.Stored.finalUntil()))
 	}
 	if !finals.Sealed && len(finals.Prices) > 0 {
-		k.Warn("purchase.final_again", "final_day", "上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
+		ch.Warn("purchase.final_again", "final_day", "上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
 	}
 	firms, listed := f.bidderFirms(), map[int]bool{}
 	for _, p := range f.FinalPaper {
 		ref := identity.Firm{Name: p.Name, Code: p.Code}
 		matches := ref.Find(firms)
-		at, found := k.requireSingleMatch("final_paper", ref, firms, matches)
+		at, found := ch.requireSingleMatch("final_paper", ref, firms, matches)
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
-			k.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请照开标时登记的名称填写", p.Name)
-		case k.hasOnlineOffer(f.Bidders[at]):
-			k.Block("purchase.final_online", "final_paper", "%s在网上递交了响应文件，最后报价由它自己在网上提交：请移除这一项", p.Name)
+			ch.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请照开标时登记的名称填写", p.Name)
+		case ch.hasOnlineOffer(f.Bidders[at]):
+			ch.Block("purchase.final_online", "final_paper", "%s在网上递交了响应文件，最后报价由它自己在网上提交：请移除这一项", p.Name)
 		case listed[at]:
-			k.Block("purchase.name", "final_paper", "%s写了两次", p.Name)
+			ch.Block("purchase.name", "final_paper", "%s写了两次", p.Name)
 		case p.Price != 0:
-			k.blockOnRuleError("final_paper", rules.CheckMoney(p.Name+"的最后报价", p.Price))
+			ch.blockOnRuleError("final_paper", rules.CheckMoney(p.Name+"的最后报价", p.Price))
 		}
 		listed[at] = listed[at] || found
 	}
 }
 
-func (k *checker) hasOnlineOffer(b Bidder) bool {
-	return len(b.firm().Find(onlineFirms(k.Offered))) == 1
+func (ch *checker) hasOnlineOffer(b Bidder) bool {
+	return len(b.firm().Find(onlineFirms(ch.Offered))) == 1
 }
 
 // finalCallProposals proposes closing in two hours, and a row for each qualified bidder whose offer came on paper.
-func (k *checker) finalCallProposals() map[string]any {
-	until := k.Finals.Now.Add(2 * time.Hour).Truncate(30 * time.Minute)
+func (ch *checker) finalCallProposals() map[string]any {
+	until := ch.Finals.Now.Add(2 * time.Hour).Truncate(30 * time.Minute)
 	proposed := map[string]any{"final_day": calendar.DateOf(until), "final_at": until.In(calendar.Zone).Format("15:04")}
 	var paper []PaperPrice
-	for _, b := range k.form.Bidders {
-		if b.Passed && !k.hasOnlineOffer(b) {
+	for _, b := range ch.form.Bidders {
+		if b.Passed && !ch.hasOnlineOffer(b) {
 			paper = append(paper, PaperPrice{Name: b.Name, Code: b.Code})
 		}
 	}
@@ -96,9 +96,9 @@ func (k *checker) finalCallProposals() map[string]any {
 }
 
 // onlineFinalPrice returns the last final price that a bidder submitted online in a closed round.
-func (k *checker) onlineFinalPrice(b Bidder) (purchasing.FinalPrice, bool) {
-	known := k.withOnlineOffer(b)
-	for _, p := range slices.Backward(k.Finals.Prices) {
+func (ch *checker) onlineFinalPrice(b Bidder) (purchasing.FinalPrice, bool) {
+	known := ch.withOnlineOffer(b)
+	for _, p := range slices.Backward(ch.Finals.Prices) {
 		if p.Code == known.Code {
 			return p, true
 		}
@@ -107,8 +107,8 @@ func (k *checker) onlineFinalPrice(b Bidder) (purchasing.FinalPrice, bool) {
 }
 
 // paperFinalPrice returns a bidder's latest final price entered from paper, and the first round that had this price.
-func (k *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
-	for no, r := range k.Finals.Rounds {
+func (ch *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
+	for no, r := range ch.Finals.Rounds {
 		for _, other := range r.Bidders {
 			if other.Name == b.Name && other.Code == b.Code && other.PaperFen != fen {
 				fen, round = other.PaperFen, no+1
@@ -119,78 +119,78 @@ func (k *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
 }
 
 // finalPriceOf returns a bidder's final price, or 0 if it is unknown or still sealed. left is true if the bidder has withdrawn.
-func (k *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
-	if k.Finals.Sealed {
+func (ch *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
+	if ch.Finals.Sealed {
 		return 0, false
 	}
-	if p, online := k.onlineFinalPrice(b); online {
+	if p, online := ch.onlineFinalPrice(b); online {
 		return p.Fen, p.Fen == 0
 	}
-	fen, _ = k.paperFinalPrice(b)
+	fen, _ = ch.paperFinalPrice(b)
 	return fen, false
 }
 
 // offerInReport returns the report's offer of the bidder with that index in the form's bidders.
-func (k *checker) offerInReport(bidder int) (Offer, bool) {
-	firms := k.form.bidderFirms()
-	return slicex.Find(k.form.Offers, func(o Offer) bool {
+func (ch *checker) offerInReport(bidder int) (Offer, bool) {
+	firms := ch.form.bidderFirms()
+	return slicex.Find(ch.form.Offers, func(o Offer) bool {
 		return slices.Equal(identity.Firm{Name: o.Name, Code: o.Code}.Find(firms), []int{bidder})
 	})
 }
 
 // checkFinalPrices blocks the report while final prices are sealed or if it contradicts them. It reports whether it blocked nothing.
-func (k *checker) checkFinalPrices() bool {
+func (ch *checker) checkFinalPrices() bool {
 	const code = "purchase.final_price"
-	if len(k.Finals.Rounds) == 0 {
+	if len(ch.Finals.Rounds) == 0 {
 		return true
 	}
-	if k.Finals.Sealed {
-		k.Block("purchase.final_sealed", "offers", "最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
-			formatBeijingMinute(k.Stored.finalUntil()), FinalCall.Title)
+	if ch.Finals.Sealed {
+		ch.Block("purchase.final_sealed", "offers", "最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
+			formatBeijingMinute(ch.Stored.finalUntil()), FinalCall.Title)
 		return false
 	}
-	before := len(k.Findings)
-	for i, b := range k.form.Bidders {
-		o, listed := k.offerInReport(i)
-		p, online := k.onlineFinalPrice(b)
-		paper, _ := k.paperFinalPrice(b)
+	before := len(ch.Findings)
+	for i, b := range ch.form.Bidders {
+		o, listed := ch.offerInReport(i)
+		p, online := ch.onlineFinalPrice(b)
+		paper, _ := ch.paperFinalPrice(b)
 		switch {
 		case !b.Passed:
 		case online && p.Fen == 0 && listed:
-			k.Block(code, "offers", "%s已经在网上退出，请移除它的报价", b.Name)
+			ch.Block(code, "offers", "%s已经在网上退出，请移除它的报价", b.Name)
 		case online && p.Fen > 0 && !listed, !online && paper > 0 && !listed:
-			k.Block("purchase.offer_left_out", "offers", "%s提交了最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由", b.Name, rules.Yuan(max(p.Fen, paper)))
+			ch.Block("purchase.offer_left_out", "offers", "%s提交了最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由", b.Name, rules.Yuan(max(p.Fen, paper)))
 		case online && listed && o.Price != p.Fen:
-			k.Block(code, "offers", "%s在网上提交的最后报价是 %s 元，不能改为 %s 元", b.Name, rules.Yuan(p.Fen), rules.Yuan(o.Price))
-		case !online && listed && o.Price != paper && len(k.Finals.Prices) > 0:
-			k.Warn("purchase.final_late", "offers", "%s的最后报价是在网上的报价开启以后录入的，评审报告会写明：请附上它签字的报价单", b.Name)
+			ch.Block(code, "offers", "%s在网上提交的最后报价是 %s 元，不能改为 %s 元", b.Name, rules.Yuan(p.Fen), rules.Yuan(o.Price))
+		case !online && listed && o.Price != paper && len(ch.Finals.Prices) > 0:
+			ch.Warn("purchase.final_late", "offers", "%s的最后报价是在网上的报价开启以后录入的，评审报告会写明：请附上它签字的报价单", b.Name)
 		}
 	}
-	return !slices.ContainsFunc(k.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
 }
 
 // describeFinalPrices returns how each final price in the report was submitted; empty if none were called for.
-func (k *checker) describeFinalPrices() string {
+func (ch *checker) describeFinalPrices() string {
 	var lines []string
-	for no, r := range k.Finals.Rounds {
+	for no, r := range ch.Finals.Rounds {
 		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。", no+1, formatBeijingMinute(r.From), formatBeijingMinute(r.Until)))
 	}
 	if len(lines) == 0 {
 		return ""
 	}
-	for i, b := range k.form.Bidders {
+	for i, b := range ch.form.Bidders {
 		if b.Passed {
-			lines = append(lines, k.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+strings.Join(k.describeSubmissions(i), "；")+"。")
+			lines = append(lines, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+strings.Join(ch.describeSubmissions(i), "；")+"。")
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
 // describeSubmissions returns a Chinese clause for each final price of the bidder with that index: when and how it was submitted.
-func (k *checker) describeSubmissions(bidder int) (steps []string) {
-	b := k.form.Bidders[bidder]
-	for _, p := range k.Finals.Prices {
-		if p.Code != k.withOnlineOffer(b).Code {
+func (ch *checker) describeSubmissions(bidder int) (steps []string) {
+	b := ch.form.Bidders[bidder]
+	for _, p := range ch.Finals.Prices {
+		if p.Code != ch.withOnlineOffer(b).Code {
 			continue
 		}
 		what := "提交 " + rules.Yuan(p.Fen) + " 元"
@@ -202,15 +202,15 @@ func (k *checker) describeSubmissions(bidder int) (steps []string) {
 	if len(steps) > 0 {
 		return steps
 	}
-	paper, round := k.paperFinalPrice(b)
+	paper, round := ch.paperFinalPrice(b)
 	if paper > 0 {
 		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启以前录入", rules.Yuan(paper), round))
 	}
-	switch o, listed := k.offerInReport(bidder); {
+	switch o, listed := ch.offerInReport(bidder); {
 	case !listed, o.Price == 0 && paper == 0:
 		steps = append(steps, "没有提交最后报价")
 	case o.Price == paper:
-	case len(k.Finals.Prices) > 0:
+	case len(ch.Finals.Prices) > 0:
 		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在看到网上的最后报价以后录入")
 	default:
 		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在截止以后录入")

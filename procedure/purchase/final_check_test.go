@@ -115,7 +115,7 @@ func TestFoldKeepsTheRoundsOfFinalPrices(t *testing.T) {
 
 func TestASupplierWithoutAFinalPriceMayBeLeftOut(t *testing.T) {
 	t.Parallel()
-	checkRows(t, calledForFinals, func(k *checker) { k.checkFinalPrices() },
+	checkRows(t, calledForFinals, func(ch *checker) { ch.checkFinalPrices() },
 		when("it has left online", func(r *trial) { r.c.Finals.Prices[0].Fen, r.Offers = 0, r.Offers[1:] }),
 		when("it has handed in no paper", func(r *trial) { r.c.Finals.Rounds[0].Bidders, r.Offers = nil, r.Offers[:2] }),
 		when("the paper is a namesake's", func(r *trial) { r.c.Finals.Rounds[0].Bidders[0].Code, r.Offers = codeB, r.Offers[:2] }),
@@ -126,12 +126,12 @@ func TestAVoidOfferMayLackOnlyAPriceThatIsNotOnRecord(t *testing.T) {
 	t.Parallel()
 	struckOut := func(r *trial) { r.Offers[2].Void, r.Offers[2].Price = true, 0 }
 	const blocked = "block " + rules.CodeMoney + " offers: 丙"
-	checkRows(t, struckOut, func(k *checker) { k.requirePrices() },
+	checkRows(t, struckOut, func(ch *checker) { ch.requirePrices() },
 		when("only a first price", func(r *trial) { r.Bidders[2].Price = 900_000_00 }),
 		when("a final price on paper", calledForFinals, blocked),
 		when("a tender's price", func(r *trial) { r.Channel, r.Bidders[2].Price = rules.Tender, 900_000_00 }, blocked),
 	)
-	checkRows(t, calledForFinals, func(k *checker) { k.Fine("record", "final_record", "%s", k.describeFinalPrices()) },
+	checkRows(t, calledForFinals, func(ch *checker) { ch.Fine("record", "final_record", "%s", ch.describeFinalPrices()) },
 		when("no final price", func(r *trial) {
 			struckOut(r)
 			r.c.Finals.Rounds[0].Bidders = nil

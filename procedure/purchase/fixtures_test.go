@@ -53,9 +53,9 @@ func checkRows(t *testing.T, shared func(*trial), check func(*checker), rows ...
 			r := current(t)
 			shared(r)
 			row.change(r)
-			k := r.checker()
-			check(k)
-			findingtest.Require(t, k.Findings, row.want...)
+			ch := r.checker()
+			check(ch)
+			findingtest.Require(t, ch.Findings, row.want...)
 		})
 	}
 }

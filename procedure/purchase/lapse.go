@@ -63,8 +63,8 @@ func (i intake) loadLapse(ctx context.Context, f Form, who procedure.Filer) (Lap
 }
 
 // warnOfLapse tells the user that an answer to a stage leads to new reviews.
-func (k *checker) warnOfLapse(stage procedure.Stage) {
-	if k.Case != "" && k.form.findLapse(stage.Name, k.Stored).Reviews {
-		k.Warn("purchase.review_again", "need", "需求、预算或者采购的条件与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）", lawNeed)
+func (ch *checker) warnOfLapse(stage procedure.Stage) {
+	if ch.Case != "" && ch.form.findLapse(stage.Name, ch.Stored).Reviews {
+		ch.Warn("purchase.review_again", "need", "需求、预算或者采购的条件与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）", lawNeed)
 	}
 }

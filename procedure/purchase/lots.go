@@ -82,9 +82,9 @@ func (f Form) LotsText() string {
 }
 
 // AsExcerpt marks a lot's notice as an excerpt of its parent's notice.
-func AsExcerpt(n procedure.Posted, parent string) procedure.Posted {
-	n.Text = fmt.Sprintf("本文摘自整个项目的公告（%s），只列出本包的内容。\n%s", parent, n.Text)
-	return n
+func AsExcerpt(notice procedure.Posted, parent string) procedure.Posted {
+	notice.Text = fmt.Sprintf("本文摘自整个项目的公告（%s），只列出本包的内容。\n%s", parent, notice.Text)
+	return notice
 }
 
 // IsRepeated reports whether a lot's command repeats an answer of its parent. The id of such a command begins with the parent's number.
@@ -100,59 +100,59 @@ const (
 )
 
 // checkLots checks the division into lots (政府采购需求管理办法 art. 17).
-func (k *checker) checkLots() {
-	f := k.form
+func (ch *checker) checkLots() {
+	f := ch.form
 	switch {
 	case len(f.Lots) == 0:
 		return
 	case f.Origin != nil:
-		k.Block("purchase.lots", "lots", "本件已经是「%s」的一部分，不能再分包", f.Origin.Title)
+		ch.Block("purchase.lots", "lots", "本件已经是「%s」的一部分，不能再分包", f.Origin.Title)
 		return
 	case len(f.Lots) == 1:
-		k.Block("purchase.lots", "lots", "分包至少要有两个采购包：不分包的，请移除这一个")
+		ch.Block("purchase.lots", "lots", "分包至少要有两个采购包：不分包的，请移除这一个")
 		return
 	case f.Channel == rules.SoleSource:
-		k.Block("purchase.lots", "lots", "单一来源只有一家供应商，不分包：请移除采购包，或者改用其他采购方式")
+		ch.Block("purchase.lots", "lots", "单一来源只有一家供应商，不分包：请移除采购包，或者改用其他采购方式")
 		return
 	case f.Ceiling > 0:
-		k.Block("purchase.lots", "ceiling", "分包的项目，最高限价在各个采购包里填写，这里请留空")
+		ch.Block("purchase.lots", "ceiling", "分包的项目，最高限价在各个采购包里填写，这里请留空")
 	}
-	k.checkUniqueNames("lots", len(f.Lots), func(i int) string { return f.Lots[i].Title })
+	ch.checkUniqueNames("lots", len(f.Lots), func(i int) string { return f.Lots[i].Title })
 	var sum int64
 	unserved := slices.Clone(f.Communities)
 	for i, lot := range f.Lots {
-		if !k.checkLot(i+1, lot) {
+		if !ch.checkLot(i+1, lot) {
 			return
 		}
 		sum += lot.Budget
 		unserved = slices.DeleteFunc(unserved, func(code string) bool { return len(lot.Communities) == 0 || slices.Contains(lot.Communities, code) })
 	}
 	if sum != f.Budget {
-		k.Block("purchase.lots_sum", "lots", "各包预算合计 %s 元，应等于预算金额 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
+		ch.Block("purchase.lots_sum", "lots", "各包预算合计 %s 元，应等于预算金额 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
 	}
 	if len(unserved) > 0 {
-		k.Block("purchase.lot_community", "lots", "有 %d 个社区不在任何一个采购包里：请把它加到一个包里", len(unserved))
+		ch.Block("purchase.lot_community", "lots", "有 %d 个社区不在任何一个采购包里：请把它加到一个包里", len(unserved))
 	}
 }
 
 // checkLot checks lot n, and reports whether its budget is a valid amount.
-func (k *checker) checkLot(n int, lot Lot) bool {
-	k.RequireText("lots", fmt.Sprintf("第 %d 包的名称", n), lot.Title, lotTitleLength)
-	k.RequireText("lots", fmt.Sprintf("第 %d 包的需求", n), lot.Need, lotNeedLength)
-	if len([]rune(k.form.LotForm(n).Need)) > needLength {
-		k.Block("purchase.lots", "lots", "第 %d 包的需求和整个项目的需求合计不能超过 %d 字：详细的内容请写在采购文件里", n, needLength)
+func (ch *checker) checkLot(n int, lot Lot) bool {
+	ch.RequireText("lots", fmt.Sprintf("第 %d 包的名称", n), lot.Title, lotTitleLength)
+	ch.RequireText("lots", fmt.Sprintf("第 %d 包的需求", n), lot.Need, lotNeedLength)
+	if len([]rune(ch.form.LotForm(n).Need)) > needLength {
+		ch.Block("purchase.lots", "lots", "第 %d 包的需求和整个项目的需求合计不能超过 %d 字：详细的内容请写在采购文件里", n, needLength)
 	}
 	for i, code := range lot.Communities {
-		if !slices.Contains(k.form.Communities, code) || slices.Index(lot.Communities, code) < i {
-			k.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务哪些社区」里，或者选了两次", n, i+1)
+		if !slices.Contains(ch.form.Communities, code) || slices.Index(lot.Communities, code) < i {
+			ch.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务哪些社区」里，或者选了两次", n, i+1)
 		}
 	}
 	if err := rules.CheckMoney(fmt.Sprintf("第 %d 包的预算", n), lot.Budget); err != nil {
-		k.blockOnRuleError("lots", err)
+		ch.blockOnRuleError("lots", err)
 		return false
 	}
 	if lot.Ceiling < 0 || lot.Ceiling > lot.Budget {
-		k.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，不能高于它的预算 %s 元（%s第十二条）", n, rules.Yuan(lot.Budget), lawTender)
+		ch.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，不能高于它的预算 %s 元（%s第十二条）", n, rules.Yuan(lot.Budget), lawTender)
 	}
 	return true
 }

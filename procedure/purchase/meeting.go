@@ -10,21 +10,21 @@ type Meeting struct {
 }
 
 // checkMeetingDay blocks a day of the evaluation committee's meeting that is in the future or before offers closed.
-func (k *checker) checkMeetingDay() {
-	switch day := k.form.Meeting.Day; {
+func (ch *checker) checkMeetingDay() {
+	switch day := ch.form.Meeting.Day; {
 	case day.IsZero():
-	case day.After(k.Today):
-		k.Block("purchase.meeting_day", "meeting.day", "评审日期不能晚于今天")
-	case day.Before(k.form.Open):
-		k.Block("purchase.meeting_day", "meeting.day", "评审日期不能早于响应截止的%s", k.form.Open.Long())
+	case day.After(ch.Today):
+		ch.Block("purchase.meeting_day", "meeting.day", "评审日期不能晚于今天")
+	case day.Before(ch.form.Open):
+		ch.Block("purchase.meeting_day", "meeting.day", "评审日期不能早于响应截止的%s", ch.form.Open.Long())
 	}
 }
 
 // usualMeetingDay returns the day of the opening, or of the last final prices. It is today at the latest.
-func (k *checker) usualMeetingDay() calendar.Date {
-	day := calendar.Later(k.form.Open, k.form.FinalDay)
-	if day.IsZero() || day.After(k.Today) {
-		return k.Today
+func (ch *checker) usualMeetingDay() calendar.Date {
+	day := calendar.Later(ch.form.Open, ch.form.FinalDay)
+	if day.IsZero() || day.After(ch.Today) {
+		return ch.Today
 	}
 	return day
 }

@@ -4,14 +4,14 @@ package purchase
 const afterFailure = "下一步：随即发布终止公告，本次采购到此结束；然后决定是否重新采购。"
 
 // describeNext says what follows the answer to a stage, if the form's values lead off the usual way.
-func (k *checker) describeNext(stage string) string {
-	f := k.form
-	lapse := f.findLapse(stage, k.Stored)
+func (ch *checker) describeNext(stage string) string {
+	f := ch.form
+	lapse := f.findLapse(stage, ch.Stored)
 
 	switch {
-	case stage == Opening.Name && f.checkEnoughSuppliers(k.rule, k.Pack, f.countQualified()) != nil:
+	case stage == Opening.Name && f.checkEnoughSuppliers(ch.rule, ch.Pack, f.countQualified()) != nil:
 		return afterFailure
-	case stage == Evaluation.Name && f.hasFailed(k.rule, k.Pack):
+	case stage == Evaluation.Name && f.hasFailed(ch.rule, ch.Pack):
 		return afterFailure
 	case stage == Acceptance.Name && CountRefused(f.Checked) > 0:
 		return "下一步：整改，再次验收合格以后才支付。"

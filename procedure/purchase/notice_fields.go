@@ -18,40 +18,40 @@ import (
 )
 
 // demand adds a finding about something that a notice or a record must state. It blocks, except with OptionalDetails.
-func (k *checker) demand(code, field, format string, args ...any) {
+func (ch *checker) demand(code, field, format string, args ...any) {
 	level := procedure.Block
-	if k.form.Has(OptionalDetails) {
+	if ch.form.Has(OptionalDetails) {
 		level = procedure.Warn
 	}
-	k.Add(level, code, field, format, args...)
+	ch.Add(level, code, field, format, args...)
 }
 
 // demandContact checks a contact that the next notice must state. whose names the organisation in the messages.
-func (k *checker) demandContact(c Contact, field, whose string) {
+func (ch *checker) demandContact(c Contact, field, whose string) {
 	if c == (Contact{}) {
-		k.demand("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址，公告须写明", whose)
+		ch.demand("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址，公告须写明", whose)
 		return
 	}
-	k.Findings = append(k.Findings, c.Check(field, whose)...)
+	ch.Findings = append(ch.Findings, c.Check(field, whose)...)
 }
 
 // checkNoticeFields checks the contact, the place and the single-source details that an invitation or its correction publishes.
-func (k *checker) checkNoticeFields() {
-	f := k.form
-	k.demandContact(f.Contact, "contact", "采购单位")
-	k.checkLength("place", "地点", f.Place, 100)
-	k.checkLength("change_was", "原来的内容", f.ChangeWas, 2000)
+func (ch *checker) checkNoticeFields() {
+	f := ch.form
+	ch.demandContact(f.Contact, "contact", "采购单位")
+	ch.checkLength("place", "地点", f.Place, 100)
+	ch.checkLength("change_was", "原来的内容", f.ChangeWas, 2000)
 	if oneLine(f.Place) == "" && f.isCompetitive() {
-		k.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
+		ch.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
 	}
 	if f.Channel == rules.SoleSource {
-		k.checkSoleSourceNotice()
+		ch.checkSoleSourceNotice()
 	}
 }
 
-func (k *checker) checkLength(field, title, text string, most int) {
+func (ch *checker) checkLength(field, title, text string, most int) {
 	if utf8.RuneCountInString(text) > most {
-		k.Block("form.too_long", field, "%s最多 %d 字", title, most)
+		ch.Block("form.too_long", field, "%s最多 %d 字", title, most)
 	}
 }
 
@@ -70,33 +70,33 @@ func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	return found
 }
 
-func (k *checker) checkSoleSourceNotice() {
+func (ch *checker) checkSoleSourceNotice() {
 	const law = "政府采购非招标采购方式管理办法第三十八条"
-	f := k.form
+	f := ch.form
 	if f.Sole == (Sole{}) {
-		k.demand("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
+		ch.demand("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
 	} else {
-		k.RequireText("sole.supplier", "供应商的名称", f.Sole.Supplier, 60)
-		k.checkCreditCode("sole.code", f.Sole.firm())
-		k.RequireText("sole.address", "供应商的地址", f.Sole.Address, 100)
-		k.RequireText("sole.reasons", "采用单一来源的原因", f.Sole.Reasons, 2000)
+		ch.RequireText("sole.supplier", "供应商的名称", f.Sole.Supplier, 60)
+		ch.checkCreditCode("sole.code", f.Sole.firm())
+		ch.RequireText("sole.address", "供应商的地址", f.Sole.Address, 100)
+		ch.RequireText("sole.reasons", "采用单一来源的原因", f.Sole.Reasons, 2000)
 	}
 	switch {
 	case len(f.SoleExperts) > 0:
 	case f.Urgent: // an emergency is a ground of its own
-		k.Warn("purchase.notice_incomplete", "sole_experts", "只能从唯一供应商处采购的，请填写专业人员的论证意见（%s）", law)
-	case cmp.Or(k.WholeBudget, f.Budget) < k.Pack.Limits().Tender*100:
-		k.Warn("purchase.notice_incomplete", "sole_experts", "没有达到公开招标数额，可以不填专业人员的论证意见（%s）；本地另有要求的请填写", law)
+		ch.Warn("purchase.notice_incomplete", "sole_experts", "只能从唯一供应商处采购的，请填写专业人员的论证意见（%s）", law)
+	case cmp.Or(ch.WholeBudget, f.Budget) < ch.Pack.Limits().Tender*100:
+		ch.Warn("purchase.notice_incomplete", "sole_experts", "没有达到公开招标数额，可以不填专业人员的论证意见（%s）；本地另有要求的请填写", law)
 	default:
-		k.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
+		ch.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
 	}
 	for _, e := range f.SoleExperts {
-		k.RequireText("sole_experts", "专业人员的姓名", e.Name, 30)
-		k.RequireText("sole_experts", "专业人员的工作单位", e.Employer, 60)
-		k.RequireText("sole_experts", "专业人员的职称", e.Title, 30)
-		k.RequireText("sole_experts", "专业人员的论证意见", e.Opinion, 1000)
+		ch.RequireText("sole_experts", "专业人员的姓名", e.Name, 30)
+		ch.RequireText("sole_experts", "专业人员的工作单位", e.Employer, 60)
+		ch.RequireText("sole_experts", "专业人员的职称", e.Title, 30)
+		ch.RequireText("sole_experts", "专业人员的论证意见", e.Opinion, 1000)
 	}
-	k.demandContact(f.Finance, "finance", "财政部门")
+	ch.demandContact(f.Finance, "finance", "财政部门")
 }
 
 // loadServed sets c.Served to the names of the form's communities, which notices state as the place of service.
@@ -110,7 +110,7 @@ func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 }
 
 // deriveServed returns the field "served" with the names of the communities, or nil if there are none.
-func (k *checker) deriveServed() map[string]any { return withText(nil, "served", k.Served) }
+func (ch *checker) deriveServed() map[string]any { return withText(nil, "served", ch.Served) }
 
 // addToProposals adds name, phone and address to a form's suggested values, separately, so that parts the user has typed stay.
 func (c Contact) addToProposals(proposed map[string]any, field string) map[string]any {

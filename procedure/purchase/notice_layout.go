@@ -46,12 +46,12 @@ func Field(name, value string) blocks.Body {
 }
 
 // DisplayRow states the period of a notice's display, or nothing if its end is not known yet.
-func DisplayRow(n procedure.Posted) blocks.Body {
-	last, err := calendar.ParseDate(n.Until)
+func DisplayRow(notice procedure.Posted) blocks.Body {
+	last, err := calendar.ParseDate(notice.Until)
 	if err != nil {
 		return nil
 	}
-	return blocks.Pair("公示期", calendar.DateOf(n.From).Long()+"至 "+last.Long())
+	return blocks.Pair("公示期", calendar.DateOf(notice.From).Long()+"至 "+last.Long())
 }
 
 // Lines returns the rows of a contact in a notice.

@@ -82,11 +82,11 @@ func (f Form) needsIntent() bool {
 
 // draftNotice returns the part of a published notice that quotes the facts.
 func (f Facts) draftNotice(published procedure.Posted) procedure.Posted {
-	n := f.Notice(published.What)
-	if n.What == NoticeIntent && !f.NeedsIntent() && f.IntentOn.IsZero() {
-		n.Text = "本项目不须公开采购意向，采购可能早于原来预计的时间开始。"
+	notice := f.Notice(published.What)
+	if notice.What == NoticeIntent && !f.NeedsIntent() && f.IntentOn.IsZero() {
+		notice.Text = "本项目不须公开采购意向，采购可能早于原来预计的时间开始。"
 	}
-	return n
+	return notice
 }
 
 // WriteNotice returns the body of a notice in the layout of the official platform, and the NoticeFacts to record with it.

@@ -85,9 +85,9 @@ func TestANoticeIsHeadedInTheWordsOfItsMethod(t *testing.T) {
 		{rules.Talks, NoticeCorrected, "验收结果更正公告", "更正如下"},
 		{rules.Talks, NoticeAccepted, "验收结果", "已经验收"},
 	} {
-		n := Facts{Title: "助餐", Channel: row.channel}.draftNotice(procedure.Posted{What: row.what})
-		require.Equal(t, "助餐："+row.title, n.Title)
-		require.Contains(t, n.Text, row.text)
+		notice := Facts{Title: "助餐", Channel: row.channel}.draftNotice(procedure.Posted{What: row.what})
+		require.Equal(t, "助餐："+row.title, notice.Title)
+		require.Contains(t, notice.Text, row.text)
 	}
 	intent := procedure.Posted{What: NoticeIntent}
 	require.Contains(t, Facts{Urgent: true}.draftNotice(intent).Text, "不须公开采购意向")
@@ -114,7 +114,7 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 	} {
 		all := row.facts.announce(row.stage.Name, row.answer, procedure.NoticeInputs{})
 		require.Equal(t, row.want != "", len(all) == 1, "%s %s", row.stage.Name, row.answer)
-		require.Equal(t, row.want, cmp.Or(slicex.Map(all, func(n procedure.Posted) string { return n.What })...))
+		require.Equal(t, row.want, cmp.Or(slicex.Map(all, func(notice procedure.Posted) string { return notice.What })...))
 	}
 }
 

@@ -13,18 +13,18 @@ type renewedDay struct {
 }
 
 // renewOutdatedDays returns new days for the stored ones that a stage would refuse, because the case has been delayed.
-func (k *checker) renewOutdatedDays(stage string) (days []renewedDay) {
-	if stage == Again.Name && k.Stored.Start.Before(k.Today) {
-		days = append(days, renewedDay{"start", k.Today})
+func (ch *checker) renewOutdatedDays(stage string) (days []renewedDay) {
+	if stage == Again.Name && ch.Stored.Start.Before(ch.Today) {
+		days = append(days, renewedDay{"start", ch.Today})
 	}
 
-	from := k.postponedFirstDay(stage)
+	from := ch.postponedFirstDay(stage)
 	if from.IsZero() {
 		return days
 	}
 
-	until := k.Stored.termEndFrom(from)
-	if last := k.Stored.lastRenewableDay(k.Pack); k.Stored.IsRenewal() && until.After(last) {
+	until := ch.Stored.termEndFrom(from)
+	if last := ch.Stored.lastRenewableDay(ch.Pack); ch.Stored.IsRenewal() && until.After(last) {
 		until = last
 	}
 	return append(days, renewedDay{"from", from}, renewedDay{"until", until})
@@ -32,33 +32,33 @@ func (k *checker) renewOutdatedDays(stage string) (days []renewedDay) {
 
 // postponedFirstDay returns the day on which the service can begin, if the stored one is too early at a stage.
 // Otherwise it returns zero.
-func (k *checker) postponedFirstDay(stage string) calendar.Date {
-	stored := k.Stored.From
+func (ch *checker) postponedFirstDay(stage string) calendar.Date {
+	stored := ch.Stored.From
 	if stored.IsZero() {
 		return calendar.Date{}
 	}
 
 	switch stage {
 	case Need.Name, Again.Name:
-		if notice := calendar.Later(k.form.Start, k.Today); !stored.After(notice) {
-			return k.usualFirstDay(notice)
+		if notice := calendar.Later(ch.form.Start, ch.Today); !stored.After(notice) {
+			return ch.usualFirstDay(notice)
 		}
 	case Invitation.Name:
-		if !stored.After(k.Today) {
-			return k.usualFirstDay(k.Today)
+		if !stored.After(ch.Today) {
+			return ch.usualFirstDay(ch.Today)
 		}
 	case RenewalTerms.Name, Signature.Name:
-		if stored.Before(k.Today) { // a contract that was signed in time keeps its term
-			return calendar.Later(stored, k.signingDayAt(stage))
+		if stored.Before(ch.Today) { // a contract that was signed in time keeps its term
+			return calendar.Later(stored, ch.signingDayAt(stage))
 		}
 	}
 	return calendar.Date{}
 }
 
 // signingDayAt returns the day of the signing as it is entered at a stage, or else today.
-func (k *checker) signingDayAt(stage string) calendar.Date {
+func (ch *checker) signingDayAt(stage string) calendar.Date {
 	if stage != Signature.Name {
-		return k.Today
+		return ch.Today
 	}
-	return cmp.Or(k.form.SignedOn, k.Today)
+	return cmp.Or(ch.form.SignedOn, ch.Today)
 }

@@ -42,15 +42,15 @@ func AdvancePart(fen int64, signed, until calendar.Date, days int) purchasing.Co
 const usualPayDays = 30
 
 // checkPaymentTerms checks the advance, the payment period and the performance bond against the contract price.
-func (k *checker) checkPaymentTerms(price int64) {
-	f := k.form
+func (ch *checker) checkPaymentTerms(price int64) {
+	f := ch.form
 	if f.Advance < 0 || slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {
-		k.Block("purchase.advance", "advance", "预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
+		ch.Block("purchase.advance", "advance", "预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
 	}
-	if most := int(k.Pack.Figures["payment_longest"].Value); f.PayWithin < 0 || f.PayWithin > most {
-		k.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）", most)
+	if most := int(ch.Pack.Figures["payment_longest"].Value); f.PayWithin < 0 || f.PayWithin > most {
+		ch.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）", most)
 	}
-	k.checkPaymentAsAnnounced(price)
-	k.doubtEarlyInstalments(price)
-	k.blockOnRuleError("performance_bond", k.rule.CheckPerformanceBond(f.Bond, price))
+	ch.checkPaymentAsAnnounced(price)
+	ch.doubtEarlyInstalments(price)
+	ch.blockOnRuleError("performance_bond", ch.rule.CheckPerformanceBond(f.Bond, price))
 }

@@ -31,7 +31,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 	t.Parallel()
 	const price = 912_000_00
 	announced := func(r *trial) { r.AdvanceRate, r.Advance, r.BondRate, r.Bond = 30, 273_600_00, 10, 91_200_00 }
-	checkRows(t, announced, func(k *checker) { k.checkPaymentTerms(price) },
+	checkRows(t, announced, func(ch *checker) { ch.checkPaymentTerms(price) },
 		when("as announced", unchanged),
 		when("rounded to yuan", func(r *trial) { r.Advance -= 99 }),
 		when("a yuan more", func(r *trial) { r.Advance += 1_00 }, "doubt purchase.advance advance: 30%，即 273,600.00 元，合同里是 273,601.00"),

@@ -28,10 +28,10 @@ func Refer(kind procedure.Kind, label string, values map[string]any) *procedure.
 
 // referToSmall returns a warning that recommends a small purchase if the item's yearly total is below the purchase limit, or nil.
 func referToSmall(f Form, c Context) []procedure.Finding {
-	k := checker{Context: c, form: f}
-	k.form.Item = cmp.Or(strings.TrimSpace(f.Item), "未填") // the sum alone is enough for the advice
-	k.form.Channel = rules.BelowLimit
-	choice, err := k.allowedChannels()
+	ch := checker{Context: c, form: f}
+	ch.form.Item = cmp.Or(strings.TrimSpace(f.Item), "未填") // the sum alone is enough for the advice
+	ch.form.Channel = rules.BelowLimit
+	choice, err := ch.allowedChannels()
 	if err != nil || f.Origin != nil || !slices.Contains(choice.Open, rules.BelowLimit) {
 		return nil
 	}

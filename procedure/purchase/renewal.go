@@ -98,31 +98,31 @@ func (f Form) RenewalText() string {
 }
 
 // checkRenewals checks the announced renewals: yearly contracts, for a steady service, within the longest term.
-func (k *checker) checkRenewals() {
-	f, longest := k.form, k.figure("term_long")
+func (ch *checker) checkRenewals() {
+	f, longest := ch.form, ch.figure("term_long")
 	most := int(longest/monthsInYear) - 1
 	switch {
 	case f.Renewals == 0:
 	case f.Renewals < 0 || f.Renewals > most:
-		k.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不能超过 %d 个月：最多续签 %d 次（%s）", longest, max(most, 0), k.Pack.Local.Cite("term_long"))
+		ch.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不能超过 %d 个月：最多续签 %d 次（%s）", longest, max(most, 0), ch.Pack.Local.Cite("term_long"))
 	case !f.Steady:
-		k.Block("purchase.renewals", "renewals", "只有内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）：符合的请在「服务期限」里勾选，否则不填续签次数", lawRenewal)
+		ch.Block("purchase.renewals", "renewals", "只有内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）：符合的请在「服务期限」里勾选，否则不填续签次数", lawRenewal)
 	case !f.From.IsZero() && !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		k.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算只填第一年的，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
+		ch.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算只填第一年的，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	default:
-		k.checkChannelForAllYears()
+		ch.checkChannelForAllYears()
 	}
 }
 
 // checkChannelForAllYears warns if the budget of all years would need another method. No national rule says which sum counts.
-func (k *checker) checkChannelForAllYears() {
-	all := *k
-	all.WholeBudget = cmp.Or(k.WholeBudget, k.form.Budget) * int64(k.form.Renewals+1)
-	one, errOne := k.allowedChannels()
+func (ch *checker) checkChannelForAllYears() {
+	all := *ch
+	all.WholeBudget = cmp.Or(ch.WholeBudget, ch.form.Budget) * int64(ch.form.Renewals+1)
+	one, errOne := ch.allowedChannels()
 	years, errYears := all.allowedChannels()
-	if errOne == nil && errYears == nil && one.Check(k.form.Channel) == nil && years.Check(k.form.Channel) != nil {
-		k.Warn("purchase.renewals_sum", "renewals", "采购方式是按一年的预算定的。%d 年合计 %s 元，按合计计算就不能用这种方式：请向财政部门确认本地按哪个数计算",
-			k.form.Renewals+1, rules.Yuan(all.WholeBudget))
+	if errOne == nil && errYears == nil && one.Check(ch.form.Channel) == nil && years.Check(ch.form.Channel) != nil {
+		ch.Warn("purchase.renewals_sum", "renewals", "采购方式是按一年的预算定的。%d 年合计 %s 元，按合计计算就不能用这种方式：请向财政部门确认本地按哪个数计算",
+			ch.form.Renewals+1, rules.Yuan(all.WholeBudget))
 	}
 }
 
@@ -178,51 +178,51 @@ func (f Form) renewedOffer() (Offer, bool) {
 }
 
 // checkRenewalTerms checks the service period and the budget of a renewal.
-func (k *checker) checkRenewalTerms() {
-	f := k.form
-	k.checkServiceTerm()
-	k.checkRenewalPeriod()
-	if f.From.Before(k.Today) {
-		k.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后", lawContractFirst)
+func (ch *checker) checkRenewalTerms() {
+	f := ch.form
+	ch.checkServiceTerm()
+	ch.checkRenewalPeriod()
+	if f.From.Before(ch.Today) {
+		ch.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后", lawContractFirst)
 	}
-	k.RequireText("budget_line", "预算项目", f.BudgetLine, 80)
-	k.blockOnRuleError("budget", rules.CheckMoney("预算金额", f.Budget))
+	ch.RequireText("budget_line", "预算项目", f.BudgetLine, 80)
+	ch.blockOnRuleError("budget", rules.CheckMoney("预算金额", f.Budget))
 	if len(f.Offers) > 0 && f.Budget < f.Offers[0].Price {
-		k.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不能超过预算，须先与供应商商定", rules.Yuan(f.Offers[0].Price))
+		ch.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不能超过预算，须先与供应商商定", rules.Yuan(f.Offers[0].Price))
 	}
 }
 
 // checkRenewalPeriod limits a renewal to one year after the previous contract, and all years to the longest term.
-func (k *checker) checkRenewalPeriod() {
-	f := k.form
-	switch last := f.lastRenewableDay(k.Pack); {
+func (ch *checker) checkRenewalPeriod() {
+	f := ch.form
+	switch last := f.lastRenewableDay(ch.Pack); {
 	case f.From.IsZero() || f.Until.IsZero():
-	case !f.From.After(k.PreviousUntil):
-		k.Block("purchase.renewal_term", "from", "上一年度的合同到%s才期满，续签的服务最早从第二天开始", k.PreviousUntil.Long())
+	case !f.From.After(ch.PreviousUntil):
+		ch.Block("purchase.renewal_term", "from", "上一年度的合同到%s才期满，续签的服务最早从第二天开始", ch.PreviousUntil.Long())
 	case !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		k.Block("purchase.renewal_term", "until", "续签一次最多一年，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
+		ch.Block("purchase.renewal_term", "until", "续签一次最多一年，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	case f.Until.After(last):
-		k.Block("purchase.renewal_term", "until", "连同以前的年度，服务期限合计不能超过 %d 个月，最晚到%s（%s）", k.figure("term_long"), last.Long(), k.Pack.Local.Cite("term_long"))
+		ch.Block("purchase.renewal_term", "until", "连同以前的年度，服务期限合计不能超过 %d 个月，最晚到%s（%s）", ch.figure("term_long"), last.Long(), ch.Pack.Local.Cite("term_long"))
 	}
 }
 
 // checkRenewalContract checks a renewal's period, that it is not signed before funding, and that its price is within budget and award.
-func (k *checker) checkRenewalContract() {
-	f := k.form
+func (ch *checker) checkRenewalContract() {
+	f := ch.form
 	o, found := f.renewedOffer()
 	if !f.IsRenewal() || !found {
 		return
 	}
-	k.checkRenewalPeriod()
-	if funded := k.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
-		k.Block("purchase.signed_on", "signed_on", "预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
+	ch.checkRenewalPeriod()
+	if funded := ch.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
+		ch.Block("purchase.signed_on", "signed_on", "预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
 	}
 	switch awarded := f.Offers[0].Price; {
 	case len(f.Parts) == 0:
 	case o.Price > awarded:
-		k.Block("purchase.renewal_price", "parts", "各期合计 %s 元，高于成交价 %s 元：续签不能涨价，供应商不同意的，另行采购", rules.Yuan(o.Price), rules.Yuan(awarded))
+		ch.Block("purchase.renewal_price", "parts", "各期合计 %s 元，高于成交价 %s 元：续签不能涨价，供应商不同意的，另行采购", rules.Yuan(o.Price), rules.Yuan(awarded))
 	case o.Price > f.Budget:
-		k.Block("purchase.renewal_price", "parts", "各期合计 %s 元，超过本年度的预算 %s 元（%s第三十三条）", rules.Yuan(o.Price), rules.Yuan(f.Budget), lawBuy)
+		ch.Block("purchase.renewal_price", "parts", "各期合计 %s 元，超过本年度的预算 %s 元（%s第三十三条）", rules.Yuan(o.Price), rules.Yuan(f.Budget), lawBuy)
 	}
 }
 

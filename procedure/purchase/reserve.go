@@ -40,23 +40,23 @@ func (f Form) hadTooFewForReserve(rule rules.PurchaseRule) bool {
 }
 
 // checkReserve requires a share for small and medium firms, or a reason for none, in a competitive purchase.
-func (k *checker) checkReserve() {
-	f := k.form
-	choice, err := k.allowedChannels()
+func (ch *checker) checkReserve() {
+	f := ch.form
+	choice, err := ch.allowedChannels()
 	if err != nil || !f.isCompetitive() {
 		return
 	}
 	switch f.Reserve {
 	case KeptWhole:
-		k.Warn("purchase.reserve_excludes", "reserve", "专门面向中小企业的，社会组织、事业单位不能参加，也不能加入联合体。希望它们参加的，请选择不预留并写明理由（%s第二条、第六条）", lawSmall)
-		k.blockOnRuleError("reserve", k.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits), "reserve_share")
+		ch.Warn("purchase.reserve_excludes", "reserve", "专门面向中小企业的，社会组织、事业单位不能参加，也不能加入联合体。希望它们参加的，请选择不预留并写明理由（%s第二条、第六条）", lawSmall)
+		ch.blockOnRuleError("reserve", ch.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits), "reserve_share")
 	case KeptPart:
-		k.Warn("purchase.reserve_excludes", "reserve", "社会组织、事业单位不是中小企业，不能承接预留的部分（%s第二条）", lawSmall)
-		k.blockOnRuleError("kept", k.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits), "reserve_share")
+		ch.Warn("purchase.reserve_excludes", "reserve", "社会组织、事业单位不是中小企业，不能承接预留的部分（%s第二条）", lawSmall)
+		ch.blockOnRuleError("kept", ch.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits), "reserve_share")
 	case KeptOpen:
-		k.blockOnRuleError("kept_why", k.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
+		ch.blockOnRuleError("kept_why", ch.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
 	default:
-		k.Block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
+		ch.Block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
 	}
 }
 
@@ -71,40 +71,40 @@ func (f Form) reserveExclusion(b Bidder) string {
 }
 
 // checkSizeClaim checks the size claimed for a valid offer against the credit codes of its firms.
-func (k *checker) checkSizeClaim(o Offer, b Bidder) {
+func (ch *checker) checkSizeClaim(o Offer, b Bidder) {
 	const code = "purchase.not_small"
-	f, name := k.form, k.form.offerLabel(o)
+	f, name := ch.form, ch.form.offerLabel(o)
 	if o.Void || !f.isCompetitive() {
 		return
 	}
-	b = k.withOnlineOffer(b)
+	b = ch.withOnlineOffer(b)
 	b.Code = cmp.Or(b.Code, o.Code)
 	share := smallShare(b.Members)
 	switch why, kind := f.reserveExclusion(b), identity.NonEnterpriseKind(b.Code); {
 	case why != "":
-		k.Block(code, "offers", "%s。请给%s勾选「响应无效」并写明理由", why, name)
+		ch.Block(code, "offers", "%s。请给%s勾选「响应无效」并写明理由", why, name)
 	case len(b.Members) > 0 && o.Small && share < 100:
-		k.Block(code, "offers", "%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算", name, lawSmall)
+		ch.Block(code, "offers", "%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算", name, lawSmall)
 	case len(b.Members) > 0 && share >= minSmallShare() && !f.isReserved() && strings.TrimSpace(o.Declared) == "":
-		k.Warn("purchase.declaration", "offers", "%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
+		ch.Warn("purchase.declaration", "offers", "%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
 	case len(b.Members) > 0 || (!o.Small && !f.isForSmallFirmsOnly()):
 	case b.Code == "":
-		k.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
-		k.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")
+		ch.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
+		ch.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")
 	case kind != "":
-		k.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）", name, kind, lawSmall)
+		ch.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）", name, kind, lawSmall)
 	case !identity.IsEnterprise(b.Code):
-		k.Warn(code, "offers", "%s的统一社会信用代码不是企业或者个体工商户的：请按采购文件核对它能不能算作中小企业（%s第二条）", name, lawSmall)
+		ch.Warn(code, "offers", "%s的统一社会信用代码不是企业或者个体工商户的：请按采购文件核对它能不能算作中小企业（%s第二条）", name, lawSmall)
 	}
 }
 
 // proposeSizeAndValidity prefills offer with b's size declarations, and marks it void if its price or the reservation excludes it.
-func (k *checker) proposeSizeAndValidity(offer map[string]any, b Bidder) {
+func (ch *checker) proposeSizeAndValidity(offer map[string]any, b Bidder) {
 	if declared := memberSizeDeclaration(b.Members); declared != "" {
 		offer["declared"], offer["small"] = declared, smallShare(b.Members) == 100
 	}
 	price, _ := offer["price"].(int64)
-	if why := cmp.Or(k.form.overLimitReason(price), k.form.reserveExclusion(b)); why != "" {
+	if why := cmp.Or(ch.form.overLimitReason(price), ch.form.reserveExclusion(b)); why != "" {
 		offer["void"], offer["proof"] = true, why
 	}
 }
@@ -116,13 +116,13 @@ func (f Form) lacksDeclaration(o Offer) bool {
 
 // checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. A reserved purchase deducts nothing from
 // prices, so it needs only the winner's, which checkEvaluation and checkResultNotice require.
-func (k *checker) checkSizeDeclarations() {
-	if k.form.isReserved() && !k.form.Has(AllDeclareSize) {
+func (ch *checker) checkSizeDeclarations() {
+	if ch.form.isReserved() && !ch.form.Has(AllDeclareSize) {
 		return
 	}
-	for _, o := range k.form.Offers {
-		if k.form.lacksDeclaration(o) {
-			k.Block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
+	for _, o := range ch.form.Offers {
+		if ch.form.lacksDeclaration(o) {
+			ch.Block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
 		}
 	}
 }

@@ -67,21 +67,21 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 }
 
 // restatementProposals returns the ledger's acceptance items as the suggested value of the form field "checked", or nil if none.
-func (k *checker) restatementProposals() map[string]any {
-	if checked := k.deriveRestatement()["checked"]; checked != nil {
+func (ch *checker) restatementProposals() map[string]any {
+	if checked := ch.deriveRestatement()["checked"]; checked != nil {
 		return map[string]any{"checked": checked}
 	}
 	return nil
 }
 
 // deriveRestatement returns the form fields that a restatement takes from the ledger: the last acceptance, and the notice's text.
-func (k *checker) deriveRestatement() map[string]any {
-	f, book := k.Stored, k.Book
+func (ch *checker) deriveRestatement() map[string]any {
+	f, book := ch.Stored, ch.Book
 	if book == nil {
 		return nil
 	}
-	part := k.Paid
-	if !k.Checked.IsZero() {
+	part := ch.Paid
+	if !ch.Checked.IsZero() {
 		part++
 	}
 	fields := map[string]any{"checked": nil, "booked": nil}
@@ -90,10 +90,10 @@ func (k *checker) deriveRestatement() map[string]any {
 	}
 	var lines []string
 	var results []CorrectedResult
-	unrecorded := purchasing.UnrecordedRestatements(book, k.History)
+	unrecorded := purchasing.UnrecordedRestatements(book, ch.History)
 	for _, m := range book.Milestones {
 		if slices.ContainsFunc(unrecorded, func(c purchasing.BookRestatement) bool { return c.Acceptance && c.Milestone == m.Name }) {
-			lines = append(lines, f.correctionText(m, k.State))
+			lines = append(lines, f.correctionText(m, ch.State))
 			results = append(results, CorrectedResult{m.Name, correctedResult(m)})
 		}
 	}

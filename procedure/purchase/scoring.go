@@ -80,44 +80,44 @@ func (f Form) scoringParagraph(s State) string {
 }
 
 // checkScoringToPublish checks the scoring rules that a notice will publish, and warns if the default rules will apply instead.
-func (k *checker) checkScoringToPublish() {
-	k.checkConsortiumDeduction()
-	switch f := k.form; {
+func (ch *checker) checkScoringToPublish() {
+	ch.checkConsortiumDeduction()
+	switch f := ch.form; {
 	case f.hasOwnScoring():
-		k.checkScoringIsLawful()
-		k.requireStandards()
+		ch.checkScoringIsLawful()
+		ch.requireStandards()
 	case f.isCompetitive() && !f.Has(LateScoring):
-		k.Block("form.required", k.scoringField(), "请填写评审办法，它须和需求一起审查（%s第三十一条）", lawNeed)
+		ch.Block("form.required", ch.scoringField(), "请填写评审办法，它须和需求一起审查（%s第三十一条）", lawNeed)
 	case f.isCompetitive():
-		k.Warn("purchase.scoring_default", k.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
-			f.withDefaultScoring(k.rule, k.Pack).scoringText())
+		ch.Warn("purchase.scoring_default", ch.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
+			f.withDefaultScoring(ch.rule, ch.Pack).scoringText())
 	}
 }
 
 // scoringField returns the form field at which findings about the scoring rules are shown.
-func (k *checker) scoringField() string {
-	if isScored(k.form.Channel) {
+func (ch *checker) scoringField() string {
+	if isScored(ch.form.Channel) {
 		return "weight"
 	}
 	return "deduction"
 }
 
-func (k *checker) checkScoringIsLawful() {
-	f := k.form
+func (ch *checker) checkScoringIsLawful() {
+	f := ch.form
 	f.ConsortiumDeduction = 0 // checkConsortiumDeduction reports it at its own field
 	switch {
 	case isScored(f.Channel):
-		k.blockOnRuleError("weight", k.rule.CheckScoring(f.scoring(k.rule)))
+		ch.blockOnRuleError("weight", ch.rule.CheckScoring(f.scoring(ch.rule)))
 	case f.isCompetitive():
-		k.blockOnRuleError("deduction", k.rule.CheckDeduction(f.scoring(k.rule)))
+		ch.blockOnRuleError("deduction", ch.rule.CheckDeduction(f.scoring(ch.rule)))
 	}
 }
 
 // checkScoringAsPublished checks the report's scoring rules, and returns false if they differ from the published ones.
-func (k *checker) checkScoringAsPublished() bool {
-	f, published := k.form, k.Stored
-	k.checkScoringIsLawful()
-	if !k.ScoringPublished || !published.hasOwnScoring() {
+func (ch *checker) checkScoringAsPublished() bool {
+	f, published := ch.form, ch.Stored
+	ch.checkScoringIsLawful()
+	if !ch.ScoringPublished || !published.hasOwnScoring() {
 		return true
 	}
 	sameCriterion := func(a, b purchasing.Criterion) bool {
@@ -134,7 +134,7 @@ func (k *checker) checkScoringAsPublished() bool {
 	default:
 		return true
 	}
-	k.Block("purchase.scoring_fixed", field, "评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
+	ch.Block("purchase.scoring_fixed", field, "评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
 		scoringLaw, published.scoringText())
 	return false
 }
@@ -163,23 +163,23 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 
 // checkLateScoring blocks scoring rules entered after the opening if they rank differently from the published default.
 // If the notice published no rules at all, it only warns.
-func (k *checker) checkLateScoring() {
-	f := k.form
+func (ch *checker) checkLateScoring() {
+	f := ch.form
 	switch {
-	case !f.isCompetitive() || (k.ScoringPublished && k.Stored.hasOwnScoring()):
+	case !f.isCompetitive() || (ch.ScoringPublished && ch.Stored.hasOwnScoring()):
 		return
-	case !k.ScoringPublished:
-		k.Warn("purchase.scoring_late", k.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
+	case !ch.ScoringPublished:
+		ch.Warn("purchase.scoring_late", ch.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
 		return
 	}
-	fallback := f.withDefaultScoring(k.rule, k.Pack)
-	entered, err := f.scoreOffers(k.rule)
-	k.blockOnRuleError("offers", err)
+	fallback := f.withDefaultScoring(ch.rule, ch.Pack)
+	entered, err := f.scoreOffers(ch.rule)
+	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
-	published, err := f.rescore(k.rule, fallback.scoring(k.rule))
-	k.blockOnRuleError("offers", err)
+	published, err := f.rescore(ch.rule, fallback.scoring(ch.rule))
+	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
@@ -189,7 +189,7 @@ func (k *checker) checkLateScoring() {
 		if isScored(f.Channel) && f.Weight != fallback.Weight {
 			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s", 100-f.Weight, 100-fallback.Weight, ranking)
 		}
-		k.Block("purchase.scoring_late", k.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
+		ch.Block("purchase.scoring_late", ch.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
 			"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法", scoringLaw, fallback.scoringText(), ranking)
 	}
 }
@@ -213,21 +213,21 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 }
 
 // scoringProposals returns suggested form values for a new notice: the stored scoring rules and the deduction for consortia.
-func (k *checker) scoringProposals() map[string]any {
-	source, proposed := k.Stored, map[string]any{}
-	if !k.form.isCompetitive() {
+func (ch *checker) scoringProposals() map[string]any {
+	source, proposed := ch.Stored, map[string]any{}
+	if !ch.form.isCompetitive() {
 		return proposed
 	}
-	if source.Deduction > 0 && k.form.Reserve != KeptWhole && k.form.Reserve != KeptPart {
+	if source.Deduction > 0 && ch.form.Reserve != KeptWhole && ch.form.Reserve != KeptPart {
 		proposed["deduction"] = source.Deduction
 	}
-	if rate := k.consortiumRateToPublish(k.rule.ConsortiumLeast); rate > 0 {
+	if rate := ch.consortiumRateToPublish(ch.rule.ConsortiumLeast); rate > 0 {
 		proposed["consortium_deduction"] = rate
 	}
-	if source.Weight > 0 && isScored(k.form.Channel) {
+	if source.Weight > 0 && isScored(ch.form.Channel) {
 		proposed["weight"] = source.Weight
 	}
-	if len(source.Criteria) > 0 && isScored(k.form.Channel) {
+	if len(source.Criteria) > 0 && isScored(ch.form.Channel) {
 		proposed["criteria"] = source.Criteria
 	}
 	return proposed

@@ -51,9 +51,9 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 }
 
 // warnOfOutlyingMarks warns of a mark that may have lost a digit: below a third of every other member's, and at least 10 points lower.
-func (k *checker) warnOfOutlyingMarks() {
+func (ch *checker) warnOfOutlyingMarks() {
 	const gap = 10_00
-	sheets, _ := ReadSheets(k.form.validSheets()) // the ranking reports unfinished sheets
+	sheets, _ := ReadSheets(ch.form.validSheets()) // the ranking reports unfinished sheets
 	for _, own := range sheets {
 		for i, mark := range own.Marks {
 			var others []int64
@@ -63,7 +63,7 @@ func (k *checker) warnOfOutlyingMarks() {
 				}
 			}
 			if len(others) >= 2 && slices.Min(others) > 3*mark && slices.Min(others)-mark >= gap {
-				k.Warn("purchase.mark_apart", "sheets", "%s给%s的第 %d 项分远低于其他人：请对照评分表，核对有没有抄错", own.Expert, own.Bidder, i+1)
+				ch.Warn("purchase.mark_apart", "sheets", "%s给%s的第 %d 项分远低于其他人：请对照评分表，核对有没有抄错", own.Expert, own.Bidder, i+1)
 			}
 		}
 	}

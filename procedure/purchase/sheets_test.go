@@ -76,11 +76,11 @@ func TestSheets(t *testing.T) {
 func TestAMarkThatHasLostADigitIsPointedOut(t *testing.T) {
 	t.Parallel()
 	for marks, warnings := range map[string]int{"4 20": 1, "24 20": 0, "34 2": 1} {
-		k := checker{}
+		ch := checker{}
 		for expert, own := range map[string]string{"甲": "34 20", "乙": "33 18", "丙": marks} {
-			k.form.Sheets = append(k.form.Sheets, purchasing.Sheet{Expert: expert, Bidder: "示例", Marks: own, Total: "50"})
+			ch.form.Sheets = append(ch.form.Sheets, purchasing.Sheet{Expert: expert, Bidder: "示例", Marks: own, Total: "50"})
 		}
-		k.warnOfOutlyingMarks()
-		require.Len(t, k.Findings, warnings, marks)
+		ch.warnOfOutlyingMarks()
+		require.Len(t, ch.Findings, warnings, marks)
 	}
 }

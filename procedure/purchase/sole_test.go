@@ -12,9 +12,9 @@ import (
 func TestOnlyThePublishedSoleSupplierQualifies(t *testing.T) {
 	t.Parallel()
 	findings := func(b Bidder) procedure.Findings {
-		k := checker{form: Form{Channel: rules.SoleSource, Solicitation: Solicitation{Sole: Sole{Supplier: "安康养老"}}, Bidders: []Bidder{b}}}
-		k.checkPublishedSupplier()
-		return k.Findings
+		ch := checker{form: Form{Channel: rules.SoleSource, Solicitation: Solicitation{Sole: Sole{Supplier: "安康养老"}}, Bidders: []Bidder{b}}}
+		ch.checkPublishedSupplier()
+		return ch.Findings
 	}
 	require.Empty(t, findings(Bidder{Name: "安康养老", Passed: true}))
 	require.Empty(t, findings(Bidder{Name: "长青家政"}))

@@ -31,22 +31,22 @@ func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
 }
 
 // checkExpertsAreOutsiders blocks the street's own staff as drawn experts (财政部令第87号 art. 47, 第74号 art. 7), and doubts its counsel.
-func (k *checker) checkExpertsAreOutsiders() {
-	if !k.form.isCompetitive() {
+func (ch *checker) checkExpertsAreOutsiders() {
+	if !ch.form.isCompetitive() {
 		return
 	}
-	article := citeOtherways(k.form.Channel, "第七条")
-	if k.form.Channel == rules.Tender {
+	article := citeOtherways(ch.form.Channel, "第七条")
+	if ch.form.Channel == rules.Tender {
 		article = lawTender + "第四十七条"
 	}
-	for i, judge := range k.form.Judges {
+	for i, judge := range ch.form.Judges {
 		isJudge := func(p procedure.Person) bool { return identity.SameName(p.Name, judge.Name) }
 		switch {
 		case !judge.Expert:
-		case slices.ContainsFunc(k.Staff, isJudge):
-			k.Block("purchase.own_expert", "judges", "%s是本街道的人员，只能作为采购人代表，不能算抽取的专家（%s）。是同名的另一个人的，请在姓名后面注明单位", judge.Name, article)
-		case slices.ContainsFunc(k.Counsels, isJudge):
-			k.Doubt("purchase.own_expert", "judges", "第 %d 位评审专家与本街道的法律顾问同名：是同一个人的，审定过合同文本，不宜再作为专家评审", i+1)
+		case slices.ContainsFunc(ch.Staff, isJudge):
+			ch.Block("purchase.own_expert", "judges", "%s是本街道的人员，只能作为采购人代表，不能算抽取的专家（%s）。是同名的另一个人的，请在姓名后面注明单位", judge.Name, article)
+		case slices.ContainsFunc(ch.Counsels, isJudge):
+			ch.Doubt("purchase.own_expert", "judges", "第 %d 位评审专家与本街道的法律顾问同名：是同一个人的，审定过合同文本，不宜再作为专家评审", i+1)
 		}
 	}
 }

@@ -33,8 +33,8 @@ func (f Form) standardsText() string {
 
 // requireStandards blocks scoring rules to be reviewed whose points beside the price lack a factor, or a factor its
 // standard. With LateScoring it only warns of a missing standard.
-func (k *checker) requireStandards() {
-	f := k.form
+func (ch *checker) requireStandards() {
+	f := ch.form
 	if !isScored(f.Channel) {
 		return
 	}
@@ -42,31 +42,31 @@ func (k *checker) requireStandards() {
 	if f.Has(LateScoring) {
 		level = procedure.Warn
 	} else if len(f.Criteria) == 0 && f.Weight < 100 {
-		k.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准", 100-f.Weight)
+		ch.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准", 100-f.Weight)
 	}
 	for _, c := range f.Criteria {
 		if lacksStandard(c) {
-			k.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用", c.Name)
+			ch.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用", c.Name)
 		}
 	}
 }
 
 // scoringToReview proposes scoring rules: those of the street's last purchase of a similar item, or else usualCriteria.
-func (k *checker) scoringToReview() (proposed map[string]any) {
-	f, last := k.form, k.LastUsed
+func (ch *checker) scoringToReview() (proposed map[string]any) {
+	f, last := ch.form, ch.LastUsed
 	if !f.isCompetitive() {
 		return nil
 	}
 	if f.Reserve == KeptOpen {
-		proposed = withValue(proposed, "deduction", k.rule.SmallLeast)
+		proposed = withValue(proposed, "deduction", ch.rule.SmallLeast)
 	}
-	if rate := k.consortiumRateToPublish(k.rule.ConsortiumLeast); rate > 0 {
+	if rate := ch.consortiumRateToPublish(ch.rule.ConsortiumLeast); rate > 0 {
 		proposed = withValue(proposed, "consortium_deduction", rate)
 	}
 	if !isScored(f.Channel) {
 		return proposed
 	}
-	weight := cmp.Or(last.Weight, k.figure("price_weight"))
+	weight := cmp.Or(last.Weight, ch.figure("price_weight"))
 	proposed = withValue(proposed, "weight", weight)
 	if typed := cmp.Or(f.Weight, weight); typed == last.Weight && last.hasStandards() {
 		proposed["criteria"] = last.Criteria
@@ -111,15 +111,15 @@ func (f Form) lateScoringDigest() string {
 	return purchasing.Digest(f.scoringTerms(f))
 }
 
-// keepReviewedScoring puts the reviewed scoring rules into k.form and derived if a correction of the invitation omits them.
-func (k *checker) keepReviewedScoring(derived map[string]any) map[string]any {
-	f, was := k.form, k.Stored
+// keepReviewedScoring puts the reviewed scoring rules into ch.form and derived if a correction of the invitation omits them.
+func (ch *checker) keepReviewedScoring(derived map[string]any) map[string]any {
+	f, was := ch.form, ch.Stored
 	if f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0 {
 		return derived
 	}
-	k.form.Weight = was.Weight
-	k.form.Deduction = was.Deduction
-	k.form.Criteria = was.Criteria
+	ch.form.Weight = was.Weight
+	ch.form.Deduction = was.Deduction
+	ch.form.Criteria = was.Criteria
 	if was.Weight != 0 {
 		derived = withValue(withValue(derived, "weight", was.Weight), "criteria", was.Criteria)
 	}
@@ -130,9 +130,9 @@ func (k *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 }
 
 // checkScoringAsReviewed blocks a correction of the invitation that would publish other scoring rules than the reviewed ones.
-func (k *checker) checkScoringAsReviewed() {
-	if !k.form.Has(LateScoring) && k.form.scoringTerms(k.Stored) != k.Stored.scoringTerms(k.Stored) {
-		k.Block("purchase.scoring_reviewed", k.scoringField(), "评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）", lawNeed)
+func (ch *checker) checkScoringAsReviewed() {
+	if !ch.form.Has(LateScoring) && ch.form.scoringTerms(ch.Stored) != ch.Stored.scoringTerms(ch.Stored) {
+		ch.Block("purchase.scoring_reviewed", ch.scoringField(), "评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）", lawNeed)
 	}
 }
 

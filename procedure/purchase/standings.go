@@ -23,8 +23,8 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err != nil {
 		return purchasing.Standings{}, err
 	}
-	k := checker{Context: Context{Case: number, State: r.State, Stored: r.Form, Pack: r.State.pack, Finals: Finals{Now: now}}, rule: r.State.rule}
-	if err := i.loadOffers(ctx, form, &k.Context); err != nil {
+	ch := checker{Context: Context{Case: number, State: r.State, Stored: r.Form, Pack: r.State.pack, Finals: Finals{Now: now}}, rule: r.State.rule}
+	if err := i.loadOffers(ctx, form, &ch.Context); err != nil {
 		return purchasing.Standings{}, err
 	}
 	if r.State.ScoringPublished && r.Form.hasOwnScoring() {
@@ -33,23 +33,23 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 		form.Criteria = r.Form.Criteria
 		form.ConsortiumDeduction = r.Form.ConsortiumDeduction
 	}
-	k.form, _ = completeReport(form, k.Context)
-	return k.standings(), nil
+	ch.form, _ = completeReport(form, ch.Context)
+	return ch.standings(), nil
 }
 
 // standings returns the table of the evaluation that the form holds, under the rules of its case. opened are the offers that came online;
 // they supply credit codes and first prices that the form lacks, and may be nil. An unfinished evaluation gives what can be computed so far.
 func (f Form) standings(s State, opened []purchasing.OpenedOffer) purchasing.Standings {
-	k := checker{Context: Context{Pack: s.pack, Offered: opened}, form: f, rule: s.rule}
-	return k.standings()
+	ch := checker{Context: Context{Pack: s.pack, Offered: opened}, form: f, rule: s.rule}
+	return ch.standings()
 }
 
-// standings computes the evaluation table of k's form: each bidder's status, marks, scores and rank, as far as they are known.
-func (k *checker) standings() purchasing.Standings {
-	f := k.form
-	scoring := f.scoring(k.rule)
+// standings computes the evaluation table of ch's form: each bidder's status, marks, scores and rank, as far as they are known.
+func (ch *checker) standings() purchasing.Standings {
+	f := ch.form
+	scoring := f.scoring(ch.rule)
 	s := purchasing.Standings{Scored: isScored(f.Channel), Deduction: scoring.Deduction, Criteria: []purchasing.Criterion{}, Experts: append([]string{}, f.judgeNames()...),
-		Failed: f.hasFailed(k.rule, k.Pack), Informal: !UnderProcurementLaw(f.Channel), Bidders: []purchasing.Standing{}}
+		Failed: f.hasFailed(ch.rule, ch.Pack), Informal: !UnderProcurementLaw(f.Channel), Bidders: []purchasing.Standing{}}
 	if s.Scored {
 		s.Weight, s.Criteria = f.Weight, append(s.Criteria, f.Criteria...)
 		summed := len(f.Sheets) == 0 && slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.Points != "" })
@@ -58,9 +58,9 @@ func (k *checker) standings() purchasing.Standings {
 		}
 	}
 	for _, b := range f.Bidders {
-		s.Bidders = append(s.Bidders, k.standingRow(b))
+		s.Bidders = append(s.Bidders, ch.standingRow(b))
 	}
-	low, _ := f.lowOffers(k.rule) // prices that cannot be compared yet are not low
+	low, _ := f.lowOffers(ch.rule) // prices that cannot be compared yet are not low
 	for _, l := range low {
 		rowOf(&s, l.Bidder).Low = l.Text
 	}
@@ -70,22 +70,22 @@ func (k *checker) standings() purchasing.Standings {
 		means, _ = f.nonPriceScores(scoring, valid) // without sheets it cannot fail
 	}
 	AddScores(&s, scoring, valid, means)
-	if ranked, err := f.Ranked(k.rule); err == nil && !s.Failed {
-		AddRanks(&s, ranked, f.tiedLabels(k.rule))
+	if ranked, err := f.Ranked(ch.rule); err == nil && !s.Failed {
+		AddRanks(&s, ranked, f.tiedLabels(ch.rule))
 	}
 	return s
 }
 
 // standingRow returns b's row of the evaluation table with its identity, prices and status, but without marks, scores or rank.
-func (k *checker) standingRow(b Bidder) purchasing.Standing {
-	f, known := k.form, k.withOnlineOffer(b)
+func (ch *checker) standingRow(b Bidder) purchasing.Standing {
+	f, known := ch.form, ch.withOnlineOffer(b)
 	row := purchasing.Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: purchasing.BidValid, FirstPrice: known.Price,
 		Sheets: []purchasing.MemberMarks{}}
 	row.Code, _ = identity.CreditCode(known.Code)
 	if len(b.Members) == 0 {
 		row.NonEnterprise = identity.NonEnterpriseKind(row.Code)
 	}
-	row.OnRecord, _ = k.finalPriceOf(b)
+	row.OnRecord, _ = ch.finalPriceOf(b)
 	if priceIsFinal(f.Channel) {
 		row.OnRecord = known.Price
 	}

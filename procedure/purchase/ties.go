@@ -56,22 +56,22 @@ func (f Form) tiedLabels(rule rules.PurchaseRule) []string {
 }
 
 // checkTies blocks ties that remain in ranked, the ranking after breakTies. Any tie also requires an allowed method and a note.
-func (k *checker) checkTies(ranked []rules.Scored) {
-	f := k.form
-	tied := f.tiedLabels(k.rule)
+func (ch *checker) checkTies(ranked []rules.Scored) {
+	f := ch.form
+	tied := f.tiedLabels(ch.rule)
 	if len(tied) == 0 {
 		return
 	}
 	allowed, rule := tieRule(f.Channel)
 	for _, group := range rules.Tied(ranked) {
-		k.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……", strings.Join(group, "、"), rule)
+		ch.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……", strings.Join(group, "、"), rule)
 	}
 	switch {
 	case !slices.Contains(allowed, f.TieBy):
-		k.Block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)
+		ch.Block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)
 	case strings.TrimSpace(f.TieNote) == "":
-		k.Block("purchase.tie", "tie_note", "请写明并列的供应商排序的经过和理由")
+		ch.Block("purchase.tie", "tie_note", "请写明并列的供应商排序的经过和理由")
 	default:
-		k.Fine("purchase.tie", "offers", "%s并列，%s排序", strings.Join(tied, "、"), tieBreakTitles[f.TieBy])
+		ch.Fine("purchase.tie", "offers", "%s并列，%s排序", strings.Join(tied, "、"), tieBreakTitles[f.TieBy])
 	}
 }

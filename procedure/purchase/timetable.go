@@ -56,11 +56,11 @@ func scheduleTender(f Form, c Context) (steps []procedure.PlanStep, err error) {
 }
 
 // forecastSigning returns the day of the signing in the forecast beside a new filing, and otherwise the zero day.
-func (k *checker) forecastSigning() calendar.Date {
-	if k.ReviewedStart.IsZero() || k.form.Origin != nil { // a lot or a renewal does not pass those reviews
+func (ch *checker) forecastSigning() calendar.Date {
+	if ch.ReviewedStart.IsZero() || ch.form.Origin != nil { // a lot or a renewal does not pass those reviews
 		return calendar.Date{}
 	}
-	plan, _ := k.forecast(k.form) // scheduleTender reports the error
+	plan, _ := ch.forecast(ch.form) // scheduleTender reports the error
 	signing, _ := plan.Step(Signed)
 	return signing.Day
 }

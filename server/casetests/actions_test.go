@@ -13,19 +13,19 @@ import (
 )
 
 // allActions returns the actions on a case and on its unfinished tasks.
-func allActions(m cases.Loaded) []cases.Action {
-	actions := m.CaseActions()
-	for _, task := range m.Tasks {
+func allActions(loaded cases.Loaded) []cases.Action {
+	actions := loaded.CaseActions()
+	for _, task := range loaded.Tasks {
 		if task.Unfinished() {
-			actions = append(actions, m.TaskActions(task)...)
+			actions = append(actions, loaded.TaskActions(task)...)
 		}
 	}
 	return actions
 }
 
 // judge returns why the permission rules refuse a user's action on a case, or nil.
-func judge(w *servertest.World, m cases.Loaded, by string, o cases.ActionView) *procedure.Error {
-	snapshot := record.Desk{Case: m.Case, Tasks: m.Tasks}.Snapshot(w.Kind, nil, w.Now)
+func judge(w *servertest.World, loaded cases.Loaded, by string, o cases.ActionView) *procedure.Error {
+	snapshot := record.Desk{Case: loaded.Case, Tasks: loaded.Tasks}.Snapshot(w.Kind, nil, w.Now)
 	return snapshot.May(procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: servertest.Actor(by)})
 }
 
@@ -36,11 +36,11 @@ func TestSuspended(t *testing.T) {
 	w := servertest.New(t)
 	w.Stock()
 	for _, by := range []string{"member", "office", "clerk", "operator"} {
-		m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, by), "XW-ZR-2026-014")
+		loaded, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, by), "XW-ZR-2026-014")
 		require.NoError(t, err)
-		before := allActions(m)
-		m.Case.Suspended = &procedure.Suspension{By: "示例-白运", Since: w.Now, Why: "核查"}
-		for i, o := range allActions(m) {
+		before := allActions(loaded)
+		loaded.Case.Suspended = &procedure.Suspension{By: "示例-白运", Since: w.Now, Why: "核查"}
+		for i, o := range allActions(loaded) {
 			allowed := before[i].Allowed
 			switch o.Action {
 			case procedure.ActTerminate, procedure.ActWithdraw, procedure.ActCopy, procedure.ActRead, procedure.ActRepublish:
@@ -50,7 +50,7 @@ func TestSuspended(t *testing.T) {
 			default:
 				require.False(t, o.Allowed, "%s by %s", o.Action, by)
 				if allowed {
-					refusal := judge(w, m, by, o.ActionView)
+					refusal := judge(w, loaded, by, o.ActionView)
 					require.Equal(t, "case.suspended", refusal.Code)
 					require.ErrorContains(t, refusal, o.WhyNot)
 					require.Contains(t, o.WhyNot, "示例-白运")
@@ -66,10 +66,10 @@ func TestActionsAreComplete(t *testing.T) {
 	w := servertest.New(t)
 	w.Stock()
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期", Amends: &procedure.Amendment{}})
-	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
+	loaded, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
-	m.Case.JoinedTo = "XW-ZR-2026-001" // only a joined case can be separated
-	actions := allActions(m)
+	loaded.Case.JoinedTo = "XW-ZR-2026-001" // only a joined case can be separated
+	actions := allActions(loaded)
 	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
 		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)
 	}
@@ -95,14 +95,14 @@ func TestActionsAreComplete(t *testing.T) {
 func TestEveryActionIsJudged(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	m, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
+	loaded, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
 	for schema, task := range map[string]string{"TaskAction": w.TaskID, "CaseAction": ""} {
 		for _, a := range servertest.APIActions(w, schema) {
 			require.NotEqual(t, string(a), a.Title())
-			no := judge(w, m, "member", cases.ActionView{Action: a, Task: task})
+			no := judge(w, loaded, "member", cases.ActionView{Action: a, Task: task})
 			if a == procedure.ActUrge { // urging a case urges one of its tasks
-				no = judge(w, m, "member", cases.ActionView{Action: a, Task: w.TaskID})
+				no = judge(w, loaded, "member", cases.ActionView{Action: a, Task: w.TaskID})
 			}
 			require.True(t, no == nil || no.Code != "action.unknown", "%s is not judged", a)
 		}

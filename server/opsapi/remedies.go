@@ -23,13 +23,13 @@ const maxRepairedCases = 50
 // repairActions returns the repairs of an incident, each with the reason if it is not allowed now.
 func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []ops.Affected) ([]RemedyAction, error) {
 	offers := []RemedyAction{}
-	var m *cases.Loaded
+	var loaded *cases.Loaded
 	var task *record.Task
 	if i.Count == 1 && len(affected) == 1 { // only a single case is checked in advance
 		one, err := s.Cases.Load(ctx, affected[0].Number)
 		switch {
 		case err == nil:
-			m = &one
+			loaded = &one
 			if n := slices.IndexFunc(one.Tasks, func(t record.Task) bool { return t.ID == affected[0].Task }); n >= 0 {
 				task = &one.Tasks[n]
 			}
@@ -43,13 +43,13 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 		if onCase {
 			o.Needs = repairInputs[remedy]
 		}
-		if onCase && m != nil {
-			o.restrictToCase(*m, task, action)
+		if onCase && loaded != nil {
+			o.restrictToCase(*loaded, task, action)
 		}
-		if remedy == ops.Republish && m != nil && m.Case.State.Open() {
-			o.restrictToIncidentNotices(i.Facts, m.Notices)
+		if remedy == ops.Republish && loaded != nil && loaded.Case.State.Open() {
+			o.restrictToIncidentNotices(i.Facts, loaded.Notices)
 		}
-		if remedy == ops.SendBack && m == nil { // each has been through other stages
+		if remedy == ops.SendBack && loaded == nil { // each has been through other stages
 			o.WhyNot = "涉及多件办件，请打开各办件分别退回。"
 		}
 		switch {
@@ -64,11 +64,11 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 	return offers, nil
 }
 
-// restrictToCase looks action up among the actions of task (may be nil) and of case m, and sets o's inputs (Needs) and refusal (WhyNot).
-func (o *RemedyAction) restrictToCase(m cases.Loaded, task *record.Task, action procedure.Action) {
-	offers := m.CaseActions()
+// restrictToCase looks action up among the actions of task (may be nil) and of loaded case, and sets o's inputs (Needs) and refusal (WhyNot).
+func (o *RemedyAction) restrictToCase(loaded cases.Loaded, task *record.Task, action procedure.Action) {
+	offers := loaded.CaseActions()
 	if task != nil {
-		offers = append(m.TaskActions(*task), offers...)
+		offers = append(loaded.TaskActions(*task), offers...)
 	}
 	found, err := cases.FindAction(offers, action, "")
 	if err != nil {

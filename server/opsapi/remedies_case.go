@@ -30,23 +30,23 @@ type caseRemedyInput struct {
 
 // proposeCaseRepair checks a repair of one case as if it were applied now, and stores it for a second person's approval.
 func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*rest.Reply[RemedyResult], error) {
-	m, err := s.Cases.Load(ctx, in.Number)
+	loaded, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	b := in.Body
 	var task *record.Task
 	if b.Remedy == ops.SendBack {
-		i := slices.IndexFunc(m.Tasks, func(t record.Task) bool { return t.ID == b.Task })
+		i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == b.Task })
 		if i < 0 {
 			return nil, procedure.NoTask()
 		}
-		task = &m.Tasks[i]
+		task = &loaded.Tasks[i]
 	} else if b.Task != "" || b.ReturnTo != "" || b.Mode != "" {
 		return nil, procedure.Invalidf("return.unexpected", "只有退回才需要选择待办、环节和方式。")
 	}
 	order := RemedyOrder{Remedy: b.Remedy, Reason: b.Reason, ReturnTo: b.ReturnTo, Mode: b.Mode}
-	affected := ops.Affected{Number: m.Case.Number, Title: notify.TitleOf(m.Case), Task: b.Task}
+	affected := ops.Affected{Number: loaded.Case.Number, Title: notify.TitleOf(loaded.Case), Task: b.Task}
 	action, _ := order.Remedy.Action()
 	if _, err := s.prepareAction(ctx, order, action, affected); err != nil {
 		return nil, err
@@ -59,9 +59,9 @@ func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*
 		return nil, err
 	}
 	offer := RemedyAction{Remedy: order.Remedy}
-	offer.restrictToCase(m, task, action)
+	offer.restrictToCase(loaded, task, action)
 	return s.proposeRepair(ctx, order, ops.Proposal{
-		ID: id, Area: cmp.Or(access.From(ctx).Units()[m.Case.Unit].Path, monitoredArea(ctx)), Cases: []ops.Affected{affected},
+		ID: id, Area: cmp.Or(access.From(ctx).Units()[loaded.Case.Unit].Path, monitoredArea(ctx)), Cases: []ops.Affected{affected},
 		Sentence: affected.Number + "「" + affected.Title + "」",
 		Details:  cmp.Or(describeOrder(order, []RemedyAction{offer}), order.Remedy.Next()),
 	})

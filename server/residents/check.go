@@ -76,14 +76,14 @@ func (s *Service) resolveVersion(ctx context.Context, b UnsentForm) (*flow.Publi
 		if err != nil {
 			return nil, who, err
 		}
-		k, err := s.Cases.Reader.Case(ctx, access.Everything, filed.Case)
+		c, err := s.Cases.Reader.Case(ctx, access.Everything, filed.Case)
 		if err != nil {
 			return nil, who, err
 		}
-		p.Kind = k.Kind
-		p.Version = k.Version
-		who.District = k.District
-		who.Filed = k.StartedAt
+		p.Kind = c.Kind
+		p.Version = c.Version
+		who.District = c.District
+		who.Filed = c.StartedAt
 	} else if !p.Public {
 		return nil, who, cases.ErrNoProcedure
 	}

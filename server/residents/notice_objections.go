@@ -78,20 +78,20 @@ func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.C
 	if i < 0 {
 		return record.Case{}, record.Notice{}, errNoDisplay
 	}
-	k, err := s.Cases.Reader.Case(ctx, access.Everything, notices[i].Case)
-	if p, _ := s.Cases.Procedure(k.Kind); err == nil && cases.ObjectionPage(p, notices[i]) == "" {
+	c, err := s.Cases.Reader.Case(ctx, access.Everything, notices[i].Case)
+	if p, _ := s.Cases.Procedure(c.Kind); err == nil && cases.ObjectionPage(p, notices[i]) == "" {
 		err = errNoDisplay
 	}
-	return k, notices[i], err
+	return c, notices[i], err
 }
 
 // getPublicNotice returns a notice that takes or took objections. Once they are closed, it gives a generic title and no text or signer.
 func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
-	k, n, err := s.findObjectableNotice(ctx, in.ID)
+	c, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	version, err := s.Cases.Definitions.Published(ctx, k.Kind, k.Version)
+	version, err := s.Cases.Definitions.Published(ctx, c.Kind, c.Version)
 	if err != nil {
 		return nil, err
 	}
@@ -103,8 +103,8 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	if version.Definition.Retained != "" {
 		periods.Private = 0
 	}
-	out := DisplayedNotice{Title: k.KindName + "公示", From: n.From, Until: last.Long(), Privacy: periods.FilerNotice(personal.Objector)}
-	if s.Cases.TakesObjections(k, n) {
+	out := DisplayedNotice{Title: c.KindName + "公示", From: n.From, Until: last.Long(), Privacy: periods.FilerNotice(personal.Objector)}
+	if s.Cases.TakesObjections(c, n) {
 		out.Title, out.Signed = n.Title, n.Signed
 		out.Text, err = s.textWithCorrections(ctx, n)
 	} else {
@@ -130,17 +130,17 @@ func (s *Service) textWithCorrections(ctx context.Context, n record.Notice) (str
 
 // objectPublicly raises an objection to a notice without an account, and returns its tracking code.
 func (s *Service) objectPublicly(ctx context.Context, in *rest.IDBody[NoticeObjection]) (*rest.Reply[PublicReceipt], error) {
-	k, n, err := s.findObjectableNotice(ctx, in.ID)
+	c, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	call := rest.CallOf(ctx)
-	return s.raiseObjection(withResidentCaller(ctx, k.District, call.Digest), CodeOf(call.Key), k, n, procedure.ResidentOf(k.District), in.Body)
+	return s.raiseObjection(withResidentCaller(ctx, c.District, call.Digest), CodeOf(call.Key), c, n, procedure.ResidentOf(c.District), in.Body)
 }
 
 // takeObjection raises an objection that a clerk has received at a counter, and returns the tracking code for the objector.
 func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterObjection]) (*rest.Reply[PublicReceipt], error) {
-	k, by, err := s.Cases.ObjectionTaker(ctx, in.Number)
+	c, by, err := s.Cases.ObjectionTaker(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -148,22 +148,22 @@ func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterOb
 	if err != nil {
 		return nil, err
 	}
-	if n.Case != k.Number {
+	if n.Case != c.Number {
 		return nil, errNoDisplay
 	}
 	call := rest.CallOf(ctx)
 	code := CodeOf(call.Key)
 	call.Key = "r-" + idempotency.Digest("command", call.Key)[:40] // the record shows command ids, and the key gives the code
-	return s.raiseObjection(rest.WithCall(ctx, call), code, k, n, by, in.Body.NoticeObjection)
+	return s.raiseObjection(rest.WithCall(ctx, call), code, c, n, by, in.Body.NoticeObjection)
 }
 
-// raiseObjection stores objection o to notice n under a tracking code, sends it to case k, and returns the receipt. It refuses a
+// raiseObjection stores objection o to notice n under a tracking code, sends it to case c, and returns the receipt. It refuses a
 // late or blank objection, and rate-limits residents. The code is stored first, and is useless until the command is stored too.
-func (s *Service) raiseObjection(ctx context.Context, code string, k record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
+func (s *Service) raiseObjection(ctx context.Context, code string, c record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
 ) (*rest.Reply[PublicReceipt], error) {
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		switch {
-		case !s.Cases.TakesObjections(k, n):
+		case !s.Cases.TakesObjections(c, n):
 			return nil, procedure.ObjectionsClosed()
 		case strings.TrimSpace(o.Text) == "":
 			return nil, procedure.Invalidf("objection.text", "请写明对公示的哪一点有异议。")
@@ -177,17 +177,17 @@ func (s *Service) raiseObjection(ctx context.Context, code string, k record.Case
 		if err != nil {
 			return nil, err
 		}
-		c := procedure.Command{Case: k.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
-		return s.Cases.StoreObjection(ctx, rest.CallOf(ctx), c, cases.ObjectionWords{Text: o.Text, Who: o.Who, Phone: o.Phone})
+		command := procedure.Command{Case: c.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
+		return s.Cases.StoreObjection(ctx, rest.CallOf(ctx), command, cases.ObjectionWords{Text: o.Text, Who: o.Who, Phone: o.Phone})
 	})
 	if err != nil {
 		return nil, err
 	}
-	telemetry.NoteCase(ctx, k.Number)
+	telemetry.NoteCase(ctx, c.Number)
 	if err := s.Cases.SendObjection(ctx, *stored); err != nil {
 		return nil, err
 	}
-	return rest.Answer(PublicReceipt{Number: k.Number, Code: code}), nil
+	return rest.Answer(PublicReceipt{Number: c.Number, Code: code}), nil
 }
 
 func (s *Service) listCaseObjections(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseObjections], error) {
@@ -206,20 +206,20 @@ func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[Objec
 var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector", "这是异议的查询码，只能用来看异议的答复。")
 
 // followObjection returns an objection and its reply to the objector, and nothing else of the case.
-func (s *Service) followObjection(ctx context.Context, c record.Command) (*rest.Reply[Followed], error) {
-	k, n, err := s.findObjectableNotice(ctx, c.Notice.Notice)
+func (s *Service) followObjection(ctx context.Context, command record.Command) (*rest.Reply[Followed], error) {
+	c, n, err := s.findObjectableNotice(ctx, command.Notice.Notice)
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.Cases.Objections(ctx, k.Number)
+	all, err := s.Cases.Objections(ctx, c.Number)
 	if err != nil {
 		return nil, err
 	}
-	out := Followed{Number: k.Number, Name: k.KindName, Title: "对「" + n.Title + "」的异议", Open: true, Objector: true, Asks: []FollowedAsk{},
-		Sentence: "异议已收到，正在核查。", Steps: []FollowedStep{{At: c.At, Text: "您提出了异议", Note: cases.ObjectionWordsOf(c).Text}}}
-	switch i := slices.IndexFunc(all, func(o cases.Objection) bool { return o.Raised.Command == c.ID }); {
-	case c.State == record.CommandRefused:
-		out.Open, out.Sentence = false, "这条异议没有登记上。"+procedure.FullStop(c.Reason)
+	out := Followed{Number: c.Number, Name: c.KindName, Title: "对「" + n.Title + "」的异议", Open: true, Objector: true, Asks: []FollowedAsk{},
+		Sentence: "异议已收到，正在核查。", Steps: []FollowedStep{{At: command.At, Text: "您提出了异议", Note: cases.ObjectionWordsOf(command).Text}}}
+	switch i := slices.IndexFunc(all, func(o cases.Objection) bool { return o.Raised.Command == command.ID }); {
+	case command.State == record.CommandRefused:
+		out.Open, out.Sentence = false, "这条异议没有登记上。"+procedure.FullStop(command.Reason)
 	case i >= 0 && all[i].Answered != nil:
 		o := all[i]
 		reply, err := s.Cases.LoadReplyText(ctx, o)
@@ -232,9 +232,9 @@ func (s *Service) followObjection(ctx context.Context, c record.Command) (*rest.
 		}
 		out.Open, out.Sentence = false, "已经答复："+o.Reply.Result()+"。答复见下面的经过。"
 		out.Steps = append(out.Steps, FollowedStep{At: o.Answered.At, Text: units[o.Answered.Actor.Unit].Name + "答复：" + o.Reply.Result(), Note: reply})
-	case !k.State.Open():
+	case !c.State.Open():
 		out.Open, out.Sentence = false, "公示的这件事已经不再办理，异议不再核查。"
-	case s.Cases.TakesObjections(k, n):
+	case s.Cases.TakesObjections(c, n):
 		out.Sentence = "异议已收到。公示期满后核查，答复写在这里。"
 	}
 	return rest.Answer(out), nil

@@ -33,23 +33,23 @@ type ResidentObjection struct {
 }
 
 // availableObjection returns what the resident can request now: to separate a merged case or reopen a completed one; else nil.
-func (s *Service) availableObjection(ctx context.Context, k record.Case, d *flow.Definition) (*ResidentObjection, error) {
-	if k.State.Open() && k.JoinedTo != "" && k.Suspended == nil {
-		return &ResidentObjection{FollowedAsk{Task: k.Number, Answer: separate, Label: "不是同一件事，或者还没有解决", Opinion: true}, "提交以后，您报的事单独办理。"}, nil
+func (s *Service) availableObjection(ctx context.Context, c record.Case, d *flow.Definition) (*ResidentObjection, error) {
+	if c.State.Open() && c.JoinedTo != "" && c.Suspended == nil {
+		return &ResidentObjection{FollowedAsk{Task: c.Number, Answer: separate, Label: "不是同一件事，或者还没有解决", Opinion: true}, "提交以后，您报的事单独办理。"}, nil
 	}
-	kind, _ := s.Cases.Procedure(k.Kind)
-	if k.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
+	kind, _ := s.Cases.Procedure(c.Kind)
+	if c.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
 		return nil, nil
 	}
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	last, err := cal.Deadline(*k.ClosedAt, calendar.Within(d.Reopen.Within.Length()), nil)
+	last, err := cal.Deadline(*c.ClosedAt, calendar.Within(d.Reopen.Within.Length()), nil)
 	if err != nil || !last.Due.After(s.Clock.Now()) {
 		return nil, err
 	}
-	return &ResidentObjection{FollowedAsk{Task: k.Number, Answer: reopen, Label: "没有解决，要求重办", Opinion: true}, "最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。"}, nil
+	return &ResidentObjection{FollowedAsk{Task: c.Number, Answer: reopen, Label: "没有解决，要求重办", Opinion: true}, "最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。"}, nil
 }
 
 // formatDeadline formats the last day of a deadline, with the time unless it ends at midnight.
@@ -153,12 +153,12 @@ func refuseReopeningFields(d *flow.Definition, form []byte) error {
 	return nil
 }
 
-// addLeadCaseSteps adds to out the steps and status of the cases into which k was merged, without their numbers, titles and
-// follow-up questions. It returns the number of the case that is being handled, which is k's own if k was not merged.
-func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, k record.Case) (string, error) {
-	leads, err := s.Cases.Leads(ctx, k)
+// addLeadCaseSteps adds to out the steps and status of the cases into which c was merged, without their numbers, titles and
+// follow-up questions. It returns the number of the case that is being handled, which is c's own if c was not merged.
+func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, c record.Case) (string, error) {
+	leads, err := s.Cases.Leads(ctx, c)
 	if err != nil || len(leads) == 0 {
-		return k.Number, err
+		return c.Number, err
 	}
 	for _, desk := range leads {
 		version, err := s.Cases.Definitions.Published(ctx, desk.Case.Kind, desk.Case.Version)

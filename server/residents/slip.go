@@ -22,18 +22,18 @@ type slipInput struct {
 
 // issueSlip gives a case a new tracking code, which invalidates the old one, audits this, and returns the slip to print (查询单).
 func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[ResidentSlip], error) {
-	m, err := s.Cases.Load(ctx, in.Number)
+	loaded, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Cases.MayIssueSlip(ctx, m); err != nil {
+	if err := s.Cases.MayIssueSlip(ctx, loaded); err != nil {
 		return nil, err
 	}
 	filing, err := s.Cases.Filed(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	d, form, err := s.loadVersionAndForm(ctx, m.Case)
+	d, form, err := s.loadVersionAndForm(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}

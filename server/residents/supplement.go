@@ -49,12 +49,12 @@ type supplementInput struct {
 }
 
 // loadVersionAndForm returns the published definition on which a case runs, and the case's current form.
-func (s *Service) loadVersionAndForm(ctx context.Context, k record.Case) (*flow.Published, []byte, error) {
-	version, err := s.Cases.Definitions.Published(ctx, k.Kind, k.Version)
+func (s *Service) loadVersionAndForm(ctx context.Context, c record.Case) (*flow.Published, []byte, error) {
+	version, err := s.Cases.Definitions.Published(ctx, c.Kind, c.Version)
 	if err != nil {
 		return nil, nil, err
 	}
-	form, err := s.Cases.Reader.CaseForm(ctx, k.Number)
+	form, err := s.Cases.Reader.CaseForm(ctx, c.Number)
 	return version, form, err
 }
 
@@ -69,11 +69,11 @@ func isSupplement(o procedure.Option) bool { return o.Applicant && o.TakesForm()
 // addApplicantActions sets f.Application, and f.Withdrawal and f.Supplement if available; a question or supplement sets f.Sentence.
 // If a clerk filed the case, it removes the follow-up question (回访) from f.Asks, since the clerk has seen the tracking code.
 func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
-	k, d := desk.Case, version.Definition
+	c, d := desk.Case, version.Definition
 	f.Application = audienceOf(d) == personal.Applicant
-	leave := procedure.Command{Case: k.Number, Action: procedure.ActWithdraw, Actor: procedure.ResidentOf(k.Unit)}
+	leave := procedure.Command{Case: c.Number, Action: procedure.ActWithdraw, Actor: procedure.ResidentOf(c.Unit)}
 	if f.Application && desk.Snapshot(version.Procedure, nil, s.Clock.Now()).May(leave) == nil {
-		f.Withdrawal = &FollowedAsk{Task: k.Number, Answer: withdraw, Label: "撤回申请"}
+		f.Withdrawal = &FollowedAsk{Task: c.Number, Answer: withdraw, Label: "撤回申请"}
 	}
 	callsBack := func(a FollowedAsk) bool {
 		return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
@@ -95,20 +95,20 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 	if i < 0 {
 		return nil
 	}
-	form, err := s.Cases.Reader.CaseForm(ctx, k.Number)
+	form, err := s.Cases.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return err
 	}
 	t, fields := desk.Tasks[i], d.ResidentFields()
-	c := &ResidentSupplement{Unit: t.Holder.UnitName, Due: s.supplementDue(t, d), Fields: fields, Fixed: d.RoutingFields(), Form: pickFields(form, fields),
+	residentSupplement := &ResidentSupplement{Unit: t.Holder.UnitName, Due: s.supplementDue(t, d), Fields: fields, Fixed: d.RoutingFields(), Form: pickFields(form, fields),
 		Notice: s.privacyNotice(d, audienceOf(d))}
 	for _, o := range t.Options {
 		if isSupplement(o) {
-			c.Answers = append(c.Answers, FollowedAsk{Task: t.ID, Answer: o.Answer, Label: o.Resident, Opinion: o.Opinion})
+			residentSupplement.Answers = append(residentSupplement.Answers, FollowedAsk{Task: t.ID, Answer: o.Answer, Label: o.Resident, Opinion: o.Opinion})
 		}
 	}
-	c.addRequestedChanges(desk.Tasks, t)
-	f.Supplement, f.Sentence = c, "请您补正：材料不全，或者有的内容要改。"
+	residentSupplement.addRequestedChanges(desk.Tasks, t)
+	f.Supplement, f.Sentence = residentSupplement, "请您补正：材料不全，或者有的内容要改。"
 	return nil
 }
 

@@ -24,8 +24,8 @@ type Bulk struct {
 const copyHeader, copyTrailer = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00", "\xff\xff"
 
 // Bulk starts a bulk insert into a table. The names of the columns are separated by spaces.
-func (c *Script) Bulk(table, columns string) *Bulk {
-	return &Bulk{script: c, table: table, columns: strings.Fields(columns)}
+func (script *Script) Bulk(table, columns string) *Bulk {
+	return &Bulk{script: script, table: table, columns: strings.Fields(columns)}
 }
 
 // Row buffers a row for Write: string for TEXT, []byte for BYTEA, int64 for BIGINT, bool for BOOLEAN. Any other type panics.

@@ -32,14 +32,14 @@ func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 // SerialScript is Script on one connection, so these transactions run one at a time. On PostgreSQL it forces generic plans and disables
 // sequential scans, so f must find all rows by key. The settings end with the transaction, since a pooler may share the session.
 func (d *DB) SerialScript(ctx context.Context, f func(*Script) error) error {
-	return d.scriptOn(ctx, d.serial, func(c *Script) error {
+	return d.scriptOn(ctx, d.serial, func(script *Script) error {
 		if d.Postgres() {
-			err := c.TX.Exec("SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off").Error
+			err := script.TX.Exec("SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off").Error
 			if err != nil {
 				return err
 			}
 		}
-		return f(c)
+		return f(script)
 	})
 }
 
@@ -53,28 +53,28 @@ func (d *DB) scriptOn(ctx context.Context, pool *gorm.DB, f func(*Script) error)
 			return fmt.Errorf("a connection of the database is a %T", db.Statement.ConnPool)
 		}
 		return db.Transaction(func(tx *gorm.DB) error {
-			c := &Script{TX: tx, conn: conn, db: d}
-			if err := f(c); err != nil {
+			script := &Script{TX: tx, conn: conn, db: d}
+			if err := f(script); err != nil {
 				return err
 			}
-			return c.Run()
+			return script.Run()
 		})
 	})
 }
 
 // Postgres reports whether the transaction runs on PostgreSQL.
-func (c *Script) Postgres() bool { return c.conn != nil }
+func (script *Script) Postgres() bool { return script.conn != nil }
 
 // Add queues a statement whose result is not needed. On SQLite it runs it at once.
-func (c *Script) Add(text string, args ...any) error {
-	if c.conn == nil {
-		return c.TX.Exec(text, args...).Error
+func (script *Script) Add(text string, args ...any) error {
+	if script.conn == nil {
+		return script.TX.Exec(text, args...).Error
 	}
-	dry := c.TX.Session(&gorm.Session{DryRun: true}).Exec(text, args...) // GORM numbers the question marks
+	dry := script.TX.Session(&gorm.Session{DryRun: true}).Exec(text, args...) // GORM numbers the question marks
 	if dry.Error != nil {
 		return dry.Error
 	}
-	c.queued.Queue(dry.Statement.SQL.String(), dry.Statement.Vars...)
+	script.queued.Queue(dry.Statement.SQL.String(), dry.Statement.Vars...)
 	return nil
 }
 
@@ -82,26 +82,26 @@ func (c *Script) Add(text string, args ...any) error {
 var ErrRows = errors.New("the rows were changed by somebody who does not hold their lock")
 
 // Change is Add for a statement that must change exactly the given number of rows, and fails with ErrRows otherwise.
-func (c *Script) Change(rows int, text string, args ...any) error {
+func (script *Script) Change(rows int, text string, args ...any) error {
 	exactly := func(n int64) error {
 		if n != int64(rows) {
 			return ErrRows
 		}
 		return nil
 	}
-	if c.conn == nil {
-		result := c.TX.Exec(text, args...)
+	if script.conn == nil {
+		result := script.TX.Exec(text, args...)
 		return cmp.Or(result.Error, exactly(result.RowsAffected))
 	}
-	if err := c.Add(text, args...); err != nil {
+	if err := script.Add(text, args...); err != nil {
 		return err
 	}
-	c.queued.QueuedQueries[c.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error { return exactly(tag.RowsAffected()) })
+	script.queued.QueuedQueries[script.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error { return exactly(tag.RowsAffected()) })
 	return nil
 }
 
-func (c *Script) withPgxConn(use func(*pgx.Conn) error) error {
-	return c.conn.Raw(func(raw any) error {
+func (script *Script) withPgxConn(use func(*pgx.Conn) error) error {
+	return script.conn.Raw(func(raw any) error {
 		driver, ok := raw.(*stdlib.Conn)
 		if !ok {
 			return fmt.Errorf("the driver of the database is a %T", raw)
@@ -111,14 +111,14 @@ func (c *Script) withPgxConn(use func(*pgx.Conn) error) error {
 }
 
 // Run sends the queued statements to PostgreSQL in one batch, and returns the first error.
-func (c *Script) Run() error {
-	if c.queued.Len() == 0 {
+func (script *Script) Run() error {
+	if script.queued.Len() == 0 {
 		return nil
 	}
-	size := trace.WithAttributes(attribute.Int("db.operation.batch.size", c.queued.Len()))
-	ctx, span := c.db.StartSpan(c.TX.Statement.Context, "sql script", size)
-	err := c.withPgxConn(func(conn *pgx.Conn) error { return conn.SendBatch(ctx, &c.queued).Close() })
+	size := trace.WithAttributes(attribute.Int("db.operation.batch.size", script.queued.Len()))
+	ctx, span := script.db.StartSpan(script.TX.Statement.Context, "sql script", size)
+	err := script.withPgxConn(func(conn *pgx.Conn) error { return conn.SendBatch(ctx, &script.queued).Close() })
 	EndSpan(span, err)
-	c.queued = pgx.Batch{}
+	script.queued = pgx.Batch{}
 	return err
 }

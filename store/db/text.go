@@ -32,10 +32,10 @@ func (t Tuples) Build(b clause.Builder) {
 const maxTuples = 64
 
 // Insert adds the statement text to the script once for each batch of rows. Its only question mark stands for the rows' values.
-func Insert[R any](c *Script, text string, rows []R, values func(R) []any) error {
+func Insert[R any](script *Script, text string, rows []R, values func(R) []any) error {
 	for piece := range Pieces(rows) {
 		list := Tuples(Map(piece, values))
-		if err := c.Add(text, list); err != nil {
+		if err := script.Add(text, list); err != nil {
 			return err
 		}
 	}

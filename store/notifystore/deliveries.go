@@ -194,7 +194,7 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 
 // SettleDeliveries stores the results of send attempts and ends their lease. It skips deliveries no longer leased under the token claim.
 func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error {
-	return s.db.Script(ctx, func(c *db.Script) error {
+	return s.db.Script(ctx, func(script *db.Script) error {
 		for part := range slices.Chunk(results, 100) {
 			list := make(db.Tuples, len(part)) // as texts: PostgreSQL gives untyped parameters of VALUES that type
 			for i, r := range part {
@@ -207,7 +207,7 @@ func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []no
 					strconv.FormatInt(sent, 10), r.Reason,
 				}
 			}
-			err := c.Add(`UPDATE deliveries SET state = v.column2, attempts = CAST(v.column3 AS BIGINT), next_at = CAST(v.column4 AS BIGINT),
+			err := script.Add(`UPDATE deliveries SET state = v.column2, attempts = CAST(v.column3 AS BIGINT), next_at = CAST(v.column4 AS BIGINT),
 				held = CAST(v.column5 AS BIGINT), sent_at = CAST(v.column6 AS BIGINT), reason = v.column7, claim = ''
 				FROM (VALUES ?) v WHERE id = v.column1 AND claim = ?`, list, claim)
 			if err != nil {

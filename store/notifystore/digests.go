@@ -106,7 +106,7 @@ func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 }
 
 // supersedeDigests marks a user's unread digests as obsolete if the messages contain a newer one of the same kind for that user.
-func supersedeDigests(c *db.Script, messages []notify.Message) error {
+func supersedeDigests(script *db.Script, messages []notify.Message) error {
 	type run struct {
 		kind notify.Kind
 		at   int64
@@ -119,7 +119,7 @@ func supersedeDigests(c *db.Script, messages []notify.Message) error {
 		}
 	}
 	for r, list := range users {
-		err := c.Add(`UPDATE deliveries SET obsolete = TRUE WHERE user_id IN ? AND channel = 'inapp' AND state = 'sent' AND obsolete = FALSE
+		err := script.Add(`UPDATE deliveries SET obsolete = TRUE WHERE user_id IN ? AND channel = 'inapp' AND state = 'sent' AND obsolete = FALSE
 			AND kind = ? AND at < ?`, list, string(r.kind), r.at)
 		if err != nil {
 			return fmt.Errorf("mark older digests: %w", err)
@@ -130,7 +130,7 @@ func supersedeDigests(c *db.Script, messages []notify.Message) error {
 
 // releaseEarlyReminders clears the digest flag of the early reminders that the daily digests among the messages have listed. A
 // reminder for which a digest had no room, or that has missed a digest, stays flagged for the next.
-func releaseEarlyReminders(c *db.Script, messages []notify.Message, now time.Time) error {
+func releaseEarlyReminders(script *db.Script, messages []notify.Message, now time.Time) error {
 	var listed db.Tuples
 	for _, m := range messages {
 		if m.Kind != notify.Daily || m.IsOutdated(now) {
@@ -141,7 +141,7 @@ func releaseEarlyReminders(c *db.Script, messages []notify.Message, now time.Tim
 		}
 	}
 	for some := range slices.Chunk(listed, fanBatch) {
-		err := c.Add(`UPDATE deliveries SET digest = FALSE FROM (VALUES ?) v
+		err := script.Add(`UPDATE deliveries SET digest = FALSE FROM (VALUES ?) v
 			WHERE task = v.column1 AND user_id = v.column2 AND channel = 'inapp' AND digest`, some)
 		if err != nil {
 			return fmt.Errorf("release the early reminders: %w", err)

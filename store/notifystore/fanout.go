@@ -28,13 +28,13 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 	if err != nil {
 		return out, err
 	}
-	err = s.db.Script(ctx, func(c *db.Script) error {
+	err = s.db.Script(ctx, func(script *db.Script) error {
 		out = notify.Fanned{}
-		last, err := s.lockOutbox(c.TX)
+		last, err := s.lockOutbox(script.TX)
 		if err != nil {
 			return err
 		}
-		messages, err := pendingMessages(c.TX)
+		messages, err := pendingMessages(script.TX)
 		if err != nil {
 			return err
 		}
@@ -45,13 +45,13 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		})
 		f := fanOut{tick: t, calendar: cal, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
 		if len(messages) > 0 {
-			if err := f.prepare(s.Reader, c.TX, messages); err != nil {
+			if err := f.prepare(s.Reader, script.TX, messages); err != nil {
 				return err
 			}
 			for _, m := range messages {
 				switch {
 				case m.Kind.ForResident():
-					err = s.addForResident(c.TX, &f, m, mobiles[m.Case])
+					err = s.addForResident(script.TX, &f, m, mobiles[m.Case])
 				case m.Kind == notify.ToExternal:
 					err = f.addForExternal(m)
 				default:
@@ -61,13 +61,13 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 					return err
 				}
 			}
-			if err := f.write(c); err != nil {
+			if err := f.write(script); err != nil {
 				return err
 			}
-			if err := supersedeDigests(c, messages); err != nil {
+			if err := supersedeDigests(script, messages); err != nil {
 				return err
 			}
-			if err := releaseEarlyReminders(c, messages, t.Case); err != nil {
+			if err := releaseEarlyReminders(script, messages, t.Case); err != nil {
 				return err
 			}
 		}
@@ -75,7 +75,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		out.Deliveries = len(f.rows)
 		out.Nobody = f.nobody
 		out.More = read == fanBatch || read > len(messages)
-		return db.Wrap(c.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)), "note the fan-out")
+		return db.Wrap(script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)), "note the fan-out")
 	})
 	if err != nil {
 		return notify.Fanned{}, err
@@ -213,11 +213,11 @@ func (f *fanOut) markFannedOut(m notify.Message, people int) {
 }
 
 // write inserts the collected deliveries, and marks their messages in the outbox as fanned out.
-func (f *fanOut) write(c *db.Script) error {
-	if err := db.Insert(c, insertDeliveries, f.rows, deliveryRow.values); err != nil {
+func (f *fanOut) write(script *db.Script) error {
+	if err := db.Insert(script, insertDeliveries, f.rows, deliveryRow.values); err != nil {
 		return fmt.Errorf("write the deliveries: %w", err)
 	}
-	err := c.Add(`UPDATE outbox SET fanned = ?, told = CAST(v.column5 AS BIGINT) FROM (VALUES ?) v
+	err := script.Add(`UPDATE outbox SET fanned = ?, told = CAST(v.column5 AS BIGINT) FROM (VALUES ?) v
 		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`, db.Micros(f.tick.Engine), f.settled)
 	return db.Wrap(err, "settle the outbox")
 }

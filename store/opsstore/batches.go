@@ -86,15 +86,15 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 		rows[i] = batchItemRow{Batch: b.ID, N: it.N, CaseNumber: it.Number, Task: it.Task, Title: it.Title, Place: it.Place,
 			State: string(it.State), Plan: it.Plan, Text: it.Text, At: db.Micros(it.At)}
 	}
-	return s.db.Script(ctx, func(c *db.Script) error {
-		made := db.Once(c.TX, "id").Create(&row)
+	return s.db.Script(ctx, func(script *db.Script) error {
+		made := db.Once(script.TX, "id").Create(&row)
 		if made.Error != nil || made.RowsAffected == 0 {
 			return db.ErrorOf(made, "keep the batch")
 		}
-		if err := db.Insert(c, insertBatchItems, rows, batchItemRow.values); err != nil {
+		if err := db.Insert(script, insertBatchItems, rows, batchItemRow.values); err != nil {
 			return fmt.Errorf("keep the cases of the batch: %w", err)
 		}
-		return store.Audit(c.TX, newBatchAuditEntry("选定", b))
+		return store.Audit(script.TX, newBatchAuditEntry("选定", b))
 	})
 }
 

@@ -168,13 +168,13 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 func (s *Store) Fold(
 	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
 ) error {
-	return s.db.Script(ctx, func(c *db.Script) error {
-		last, err := s.lockKind(c.TX, kind)
+	return s.db.Script(ctx, func(script *db.Script) error {
+		last, err := s.lockKind(script.TX, kind)
 		if err != nil || last.At > db.Micros(run.At) {
 			return err
 		}
 		var rows []incidentRow
-		err = c.TX.Where("kind = ? AND ended > ?", string(kind), db.Micros(endedAfter)).
+		err = script.TX.Where("kind = ? AND ended > ?", string(kind), db.Micros(endedAfter)).
 			Or("kind = ? AND quiet = TRUE AND (live OR quiet)", string(kind)).Find(&rows).Error
 		if err != nil {
 			return fmt.Errorf("read the incidents: %w", err)
@@ -185,20 +185,20 @@ func (s *Store) Fold(
 			return err
 		}
 		byID := slicex.Index(rows, func(row incidentRow) (string, incidentRow) { return row.ID, row })
-		if err := saveChanges(c, byID, f(known)); err != nil {
+		if err := saveChanges(script, byID, f(known)); err != nil {
 			return err
 		}
 		next := runRow{Kind: string(kind), At: db.Micros(run.At), Took: run.Took.Microseconds(), Found: int64(run.Found), Error: run.Error, LastOK: last.LastOK}
 		if run.Error == "" {
 			next.LastOK = next.At
 		}
-		return c.Add("UPDATE detector_runs SET at = ?, took = ?, found = ?, error = ?, last_ok = ? WHERE kind = ?",
+		return script.Add("UPDATE detector_runs SET at = ?, took = ?, found = ?, error = ?, last_ok = ? WHERE kind = ?",
 			next.At, next.Took, next.Found, next.Error, next.LastOK, next.Kind)
 	})
 }
 
 // saveChanges writes the incidents that differ from their rows in known, with cases and history, and reports new history in the feed.
-func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Change) error {
+func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.Change) error {
 	var rows []incidentRow
 	var cases []affectedRow
 	var entries []entryRow
@@ -238,24 +238,24 @@ func saveChanges(c *db.Script, known map[string]incidentRow, changes []ops.Chang
 	if len(rows) == 0 {
 		return nil
 	}
-	if err := db.Insert(c, upsertIncidents, rows, incidentRow.values); err != nil {
+	if err := db.Insert(script, upsertIncidents, rows, incidentRow.values); err != nil {
 		return fmt.Errorf("write the incidents: %w", err)
 	}
 	for part := range slices.Chunk(moved, 500) {
-		if err := c.Add("DELETE FROM "+affectedTable+" WHERE incident IN ?", part); err != nil {
+		if err := script.Add("DELETE FROM "+affectedTable+" WHERE incident IN ?", part); err != nil {
 			return fmt.Errorf("clear the cases of incidents: %w", err)
 		}
 	}
-	if err := db.Insert(c, insertAffected, cases, affectedRow.values); err != nil {
+	if err := db.Insert(script, insertAffected, cases, affectedRow.values); err != nil {
 		return fmt.Errorf("write the cases of incidents: %w", err)
 	}
-	if err := db.Insert(c, insertEntries, entries, entryRow.values); err != nil {
+	if err := db.Insert(script, insertEntries, entries, entryRow.values); err != nil {
 		return fmt.Errorf("write the history of incidents: %w", err)
 	}
 	if len(entries) == 0 {
 		return nil
 	}
-	return store.AppendToFeed(c, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
+	return store.AppendToFeed(script, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
 }
 
 // digestCases returns a hash of an incident's cases, in any order, to detect that they have changed.
@@ -271,16 +271,16 @@ func digestCases(cases []ops.Affected) string {
 // ActOnIncident applies and audits a user's action, and returns the changed incident. It returns CodeIncident unless area sees that id.
 func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error) {
 	a.At = db.Clean(a.At)
-	err := s.db.Script(ctx, func(c *db.Script) error {
-		row, err := readIncidentRow(c.TX, area, id)
+	err := s.db.Script(ctx, func(script *db.Script) error {
+		row, err := readIncidentRow(script.TX, area, id)
 		if err != nil {
 			return err
 		}
-		last, err := s.lockKind(c.TX, ops.Kind(row.Kind))
+		last, err := s.lockKind(script.TX, ops.Kind(row.Kind))
 		if err != nil {
 			return err
 		}
-		if row, err = readIncidentRow(c.TX, area, id); err != nil { // again, under the lock
+		if row, err = readIncidentRow(script.TX, area, id); err != nil { // again, under the lock
 			return err
 		}
 		i, err := row.incident(map[string]int64{last.Kind: lastOK(last)})
@@ -288,7 +288,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 			return err
 		}
 		var newest entryRow
-		err = c.TX.Where("incident = ?", id).Order("n DESC").Take(&newest).Error
+		err = script.TX.Where("incident = ?", id).Order("n DESC").Take(&newest).Error
 		if err != nil {
 			return fmt.Errorf("read the history: %w", err)
 		}
@@ -300,13 +300,13 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err != nil {
 			return err
 		}
-		if err := saveChanges(c, map[string]incidentRow{id: row}, []ops.Change{change}); err != nil {
+		if err := saveChanges(script, map[string]incidentRow{id: row}, []ops.Change{change}); err != nil {
 			return err
 		}
-		if err := c.Run(); err != nil { // first, so that no other lock is awaited while the audit log is locked
+		if err := script.Run(); err != nil { // first, so that no other lock is awaited while the audit log is locked
 			return err
 		}
-		return store.Audit(c.TX, record.AuditEntry{Kind: record.AuditOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})
+		return store.Audit(script.TX, record.AuditEntry{Kind: record.AuditOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})
 	})
 	if err != nil {
 		return ops.Incident{}, err

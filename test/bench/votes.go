@@ -148,18 +148,18 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 	if err != nil {
 		return err
 	}
-	c := acts(s, secret, l)
+	a := acts(s, secret, l)
 	terms := ballot.Terms{Number: number, District: demo.District, Unit: organiserUnit(), LegalKind: ballot.Owners278, Title: "外墙与屋面改造",
 		Question: "是否同意《外墙与屋面改造方案》？", Estate: "示例花园", Rule: rule, Revisable: true,
 		Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}}
-	if err := c.PreparePoll(ctx, terms); err != nil {
+	if err := a.PreparePoll(ctx, terms); err != nil {
 		return err
 	}
 	if err := addRoll(ctx, s, number, n); err != nil {
 		return err
 	}
 	l.lap("roll")
-	frozen, err := c.FreezeRoll(ctx, number)
+	frozen, err := a.FreezeRoll(ctx, number)
 	if err == nil && frozen.Why != "" {
 		err = errors.New(frozen.Why)
 	}
@@ -168,7 +168,7 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 	}
 	l.lap("freeze")
 	now := time.Now()
-	return c.OpenPoll(ctx, ballot.Window{Number: number, Opens: now.Add(-time.Hour), Closes: now.Add(window)})
+	return a.OpenPoll(ctx, ballot.Window{Number: number, Opens: now.Add(-time.Hour), Closes: now.Add(window)})
 }
 
 func addRoll(ctx context.Context, s *stores.Store, number string, n int) error {

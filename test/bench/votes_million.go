@@ -178,14 +178,14 @@ func tally(ctx context.Context, s *stores.Store, number string, l *laps) error {
 	if err != nil {
 		return err
 	}
-	c := acts(s, secret, l)
-	c.Clock = func(t time.Time) time.Time { return t.Add(2 * window) }
-	c.Now = func() time.Time { return time.Now().Add(2 * window) }
+	a := acts(s, secret, l)
+	a.Clock = func(t time.Time) time.Time { return t.Add(2 * window) }
+	a.Now = func() time.Time { return time.Now().Add(2 * window) }
 	l.last = time.Now()
-	if err := c.ClosePoll(ctx, number); err != nil {
+	if err := a.ClosePoll(ctx, number); err != nil {
 		return err
 	}
-	result, err := c.CountPoll(ctx, number)
+	result, err := a.CountPoll(ctx, number)
 	l.lap("count")
 	if err == nil && (!result.Passed || result.Why != "") {
 		err = fmt.Errorf("the vote did not pass: %s%s", result.Text, result.Why)

@@ -30,9 +30,9 @@ func (a *effectsAudit) checkPicture() {
 
 // checkSigner holds that no notice is signed by the owners' committee of a community: only an estate has one.
 func (a *effectsAudit) checkSigner(e cases.EventView) {
-	var n procedure.Posted
-	a.Decode(e.Data, &n)
-	if strings.HasSuffix(n.Signed, "社区业主委员会") {
-		a.Failf("truth.signer", "%s is signed by %s", n.Title, n.Signed)
+	var notice procedure.Posted
+	a.Decode(e.Data, &notice)
+	if strings.HasSuffix(notice.Signed, "社区业主委员会") {
+		a.Failf("truth.signer", "%s is signed by %s", notice.Title, notice.Signed)
 	}
 }

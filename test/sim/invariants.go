@@ -47,9 +47,9 @@ func (c *Case) checkCommon() {
 			c.checkSignatures(left)
 			c.checkVotes(left)
 		case procedure.NoticePosted:
-			var n procedure.Posted
-			c.Decode(e.Data, &n)
-			c.checkNotice(n)
+			var notice procedure.Posted
+			c.Decode(e.Data, &notice)
+			c.checkNotice(notice)
 		case procedure.CaseClosed:
 			c.checkClosed(e)
 		}
@@ -154,9 +154,9 @@ func (c *Case) sendTwice(first *Response) {
 // unfilled finds what a template leaves when a variable has no value.
 var unfilled = regexp.MustCompile(`\{[a-z_]+\}|%!|<nil>|<no value>|0001-01-01|\b1年1月1日`)
 
-func (c *Case) checkNotice(n procedure.Posted) {
-	if n.Title == "" || n.Text == "" || len(n.Missing) > 0 || unfilled.MatchString(n.Title+n.Text) {
-		c.Failf("notice.unfilled", "%s: %s", n.Title, n.Text)
+func (c *Case) checkNotice(notice procedure.Posted) {
+	if notice.Title == "" || notice.Text == "" || len(notice.Missing) > 0 || unfilled.MatchString(notice.Title+notice.Text) {
+		c.Failf("notice.unfilled", "%s: %s", notice.Title, notice.Text)
 	}
 }
 

@@ -74,7 +74,7 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 	named := func(h procedure.Holder) bool {
 		return h.User == f.person.User && c.W.Successor(h.Unit) == c.W.Successor(f.person.Unit)
 	}
-	if k := c.Case; k.IsPersonal() && named(procedure.Holder{Unit: k.Unit, User: k.Initiator}) {
+	if other := c.Case; other.IsPersonal() && named(procedure.Holder{Unit: other.Unit, User: other.Initiator}) {
 		return // his own request stays his while he works in the unit
 	}
 	for _, copied := range c.Copies {

@@ -77,12 +77,12 @@ func (x *ill) write(context.Context) error {
 
 // looksWell: each kind of work is asked for by this process, and the engine says what it is. Of a namespace that is not there it says
 // so in words.
-func looksWell(t *testing.T, c client.Client, m *engine.Inspector) {
+func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 	t.Helper()
 	var lanes []engine.Lane
 	eventually(t, "both kinds of work are asked for", settleLimit, func() bool {
 		var err error
-		lanes, err = m.QueueStats(t.Context(), engine.TaskQueue)
+		lanes, err = insp.QueueStats(t.Context(), engine.TaskQueue)
 		return err == nil && len(lanes) == 2 && lanes[0].Kind == "workflow" && lanes[1].Kind == "activity" &&
 			len(lanes[0].Pollers) > 0 && len(lanes[1].Pollers) > 0
 	})
@@ -90,10 +90,10 @@ func looksWell(t *testing.T, c client.Client, m *engine.Inspector) {
 		require.True(t, strings.HasPrefix(l.Pollers[0].Identity, strconv.Itoa(os.Getpid())+"@"), l.Pollers[0].Identity)
 		require.WithinDuration(t, time.Now(), l.Pollers[0].Seen, settleLimit)
 	}
-	version, err := m.Version(t.Context())
+	version, err := insp.Version(t.Context())
 	require.NoError(t, err)
 	require.Regexp(t, `^\d+\.\d+\.\d+`, version)
-	kept, err := m.Retention(t.Context())
+	kept, err := insp.Retention(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, embedded.DefaultRetention, kept)
 	absent := engine.NewInspector(c, "absent")
@@ -108,7 +108,7 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	t.Parallel()
 	eng := startEngine(t, t.TempDir(), nil)
 	c := dialEngine(t, eng)
-	m := engine.NewInspector(c, eng.Namespace())
+	insp := engine.NewInspector(c, eng.Namespace())
 	by := record.RepairRequest{Actor: procedure.Actor{User: "ops.bai"}, Reason: "已修复", ID: "a-request"}
 
 	// No worker: work lies in the queue, and nobody has ever asked for it.
@@ -118,7 +118,7 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	}
 	begin("waits")
 	eventually(t, "work lies in the queue", settleLimit, func() bool {
-		q, err := m.Queue(t.Context(), engine.TaskQueue, "办件")
+		q, err := insp.Queue(t.Context(), engine.TaskQueue, "办件")
 		return err == nil && q.Seen == nil && q.Backlog == 1 && q.Oldest > 0
 	})
 
@@ -130,10 +130,10 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	require.NoError(t, w.Start())
 	t.Cleanup(w.Stop)
 	eventually(t, "a worker asks for work", settleLimit, func() bool {
-		q, err := m.Queue(t.Context(), engine.TaskQueue, "办件")
+		q, err := insp.Queue(t.Context(), engine.TaskQueue, "办件")
 		return err == nil && q.Seen != nil && q.Workers > 0 && q.Backlog == 0
 	})
-	looksWell(t, c, m)
+	looksWell(t, c, insp)
 
 	// An activity fails again and again: its worker notes it, the engine says when it will be tried next; held, it is not.
 	x.fails.Store(true)
@@ -142,50 +142,50 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	n, _ := notes.of("retries")
 	require.Equal(t, "write", n.Type)
 	require.Contains(t, n.Error, "disk full")
-	in, ok, err := m.Inside(t.Context(), "retries")
+	in, ok, err := insp.Inside(t.Context(), "retries")
 	require.NoError(t, err)
 	require.True(t, ok)
 	require.Len(t, in.Pending, 1)
 	require.Contains(t, in.Pending[0].Error, "disk full")
-	require.NoError(t, m.Hold(t.Context(), "retries", by))
+	require.NoError(t, insp.Hold(t.Context(), "retries", by))
 	eventually(t, "the activity is held", settleLimit, func() bool {
-		in, _, err := m.Inside(t.Context(), "retries")
+		in, _, err := insp.Inside(t.Context(), "retries")
 		return err == nil && len(in.Pending) == 1 && in.Pending[0].State == "paused"
 	})
 	x.fails.Store(false)
-	require.NoError(t, m.Retry(t.Context(), "retries", by))
+	require.NoError(t, insp.Retry(t.Context(), "retries", by))
 	eventually(t, "the activity has ended", settleLimit, func() bool {
-		in, _, err := m.Inside(t.Context(), "retries")
+		in, _, err := insp.Inside(t.Context(), "retries")
 		return err == nil && len(in.Pending) == 0
 	})
-	require.ErrorContains(t, m.Retry(t.Context(), "retries", by), "machine.idle")
+	require.ErrorContains(t, insp.Retry(t.Context(), "retries", by), "machine.idle")
 
 	// Workflow code fails: the engine marks it, and the step is taken again once the code is mended.
-	require.ErrorContains(t, m.Rewind(t.Context(), "waits", by), "machine.sound")
+	require.ErrorContains(t, insp.Rewind(t.Context(), "waits", by), "machine.sound")
 	x.panics.Store(true)
 	require.NoError(t, c.SignalWorkflow(t.Context(), "case:waits", "", "go", nil))
 	eventually(t, "the failing code is marked", settleLimit, func() bool {
-		p, err := m.Problems(t.Context())
+		p, err := insp.Problems(t.Context())
 		return err == nil && len(p) == 1 && p[0].Case == "waits" && p[0].Cause != "unknown"
 	})
-	in, _, err = m.Inside(t.Context(), "waits")
+	in, _, err = insp.Inside(t.Context(), "waits")
 	require.NoError(t, err)
 	require.Contains(t, in.Failing, "a step that cannot be taken")
-	open, err := m.Open(t.Context())
+	open, err := insp.Open(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, int64(2), open)
 	var listed []string
-	require.NoError(t, m.EachOpen(t.Context(), func(o record.Opened) { listed = append(listed, o.Case) }))
+	require.NoError(t, insp.EachOpen(t.Context(), func(o record.Opened) { listed = append(listed, o.Case) }))
 	require.ElementsMatch(t, []string{"waits", "retries"}, listed)
 	// Nothing is left to take again once the engine has tried by itself: so it is asked for while the code still fails.
-	eventually(t, "the step is taken again", settleLimit, func() bool { return m.Rewind(t.Context(), "waits", by) == nil })
+	eventually(t, "the step is taken again", settleLimit, func() bool { return insp.Rewind(t.Context(), "waits", by) == nil })
 	x.panics.Store(false)
 	require.NoError(t, c.GetWorkflow(t.Context(), "case:waits", "").Get(t.Context(), nil))
 	eventually(t, "the mark is gone", settleLimit, func() bool {
-		p, err := m.Problems(t.Context())
+		p, err := insp.Problems(t.Context())
 		return err == nil && len(p) == 0
 	})
-	_, ok, err = m.Inside(t.Context(), "nowhere")
+	_, ok, err = insp.Inside(t.Context(), "nowhere")
 	require.NoError(t, err)
 	require.False(t, ok)
 }

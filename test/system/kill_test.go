@@ -238,11 +238,11 @@ func goOn(t *testing.T, w *town) {
 	var page struct{ Items []record.Case }
 	w.as(t, "ops.bai").get(t, "/cases?open=true&limit=200", &page)
 	promised := map[string]*person{}
-	for _, k := range page.Items {
-		if k.Title == leftAlone {
+	for _, c := range page.Items {
+		if c.Title == leftAlone {
 			continue
 		}
-		task, login := inCourt(t, w, k.Number)
+		task, login := inCourt(t, w, c.Number)
 		if login == "" {
 			continue
 		}
@@ -252,7 +252,7 @@ func goOn(t *testing.T, w *town) {
 		if got.Status == http.StatusConflict && got.says("task.closed") {
 			continue
 		}
-		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.Status, "%s does not go on: %s", k.Number, got)
+		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.Status, "%s does not go on: %s", c.Number, got)
 		var r result
 		got.read(t, &r)
 		promised[r.Command] = p

@@ -55,18 +55,18 @@ func openBox(t *testing.T, unsafe bool) *box {
 
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
-	c := ballot.Activities{Secret: ballot.Secret{}, Store: b.store, Clock: same, Now: time.Now}
-	require.NoError(t, c.PreparePoll(ctx, ballot.Terms{Number: b.number, District: demo.District, Unit: "XW-0101", LegalKind: ballot.Resident,
+	a := ballot.Activities{Secret: ballot.Secret{}, Store: b.store, Clock: same, Now: time.Now}
+	require.NoError(t, a.PreparePoll(ctx, ballot.Terms{Number: b.number, District: demo.District, Unit: "XW-0101", LegalKind: ballot.Resident,
 		Title: "楼道照明更新", Question: "是否同意更新楼道照明？", Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}}))
 	lines := demo.HuaiyinHouseholds()
 	n := len(lines)
 	_, err = b.store.AddRoll(ctx, b.number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
 		Total: rules.Weight{Heads: int64(n)}, Why: "导入", By: "示例", At: time.Now()})
 	require.NoError(t, err)
-	frozen, err := c.FreezeRoll(ctx, b.number)
+	frozen, err := a.FreezeRoll(ctx, b.number)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
-	require.NoError(t, c.OpenPoll(ctx, ballot.Window{Number: b.number, Opens: time.Now().Add(-time.Hour), Closes: time.Now().Add(time.Hour)}))
+	require.NoError(t, a.OpenPoll(ctx, ballot.Window{Number: b.number, Opens: time.Now().Add(-time.Hour), Closes: time.Now().Add(time.Hour)}))
 	b.voters, err = b.store.Voters(ctx, b.number, ballot.VoterFilter{}, "", n)
 	require.NoError(t, err)
 	require.Len(t, b.voters, n)

@@ -12,8 +12,8 @@ import (
 
 // followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
 // amount follow by themselves, once it has returned: see ChangeOf.
-func (c admissionCase) followCorrection(k caserun.Case, made procedure.Correction) {
-	side := c.onLane(k)
+func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correction) {
+	side := c.onLane(lane)
 	side.followUrgency()
 	if c.Corrections().IsGoingBack() { // the case goes back, and publishes the work anew
 		return

@@ -84,10 +84,10 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
 	run.reporting = true
 	ended, continues := false, false
-	c.Together(func(k caserun.Case) {
-		run.revoked = c.onLane(k).examineComplaints(func() bool { return ended || continues })
-	}, func(k caserun.Case) {
-		n, continues = c.onLane(k).collectReports(n)
+	c.Together(func(lane caserun.Case) {
+		run.revoked = c.onLane(lane).examineComplaints(func() bool { return ended || continues })
+	}, func(lane caserun.Case) {
+		n, continues = c.onLane(lane).collectReports(n)
 		ended = !continues
 	})
 	if continues && !run.revoked {
@@ -180,7 +180,7 @@ func (c admissionCase) runPeriod(p period) {
 		return
 	}
 	c.run.period = &p
-	c.Each(c.Execution().UnitCodes(), func(k caserun.Case, unit string) { c.onLane(k).askForProgress(unit, p) })
+	c.Each(c.Execution().UnitCodes(), func(lane caserun.Case, unit string) { c.onLane(lane).askForProgress(unit, p) })
 	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
 	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })

@@ -28,8 +28,8 @@ func (c admissionCase) watchLastDay() {
 	c.run.lastDayWatch++
 	watch := c.run.lastDayWatch
 	unneeded := func() bool { return c.run.started || c.run.lastDayWatch != watch }
-	c.Background(func(k caserun.Case) {
-		side := c.onLane(k)
+	c.Background(func(lane caserun.Case) {
+		side := c.onLane(lane)
 		finished := func() bool { return unneeded() || side.IsOver() }
 		for !side.UsesNewPath(gate.SeparateStarts.At(side.Today())) {
 			if !side.AwaitEvent(finished) {
@@ -76,11 +76,11 @@ const lapseWarningDays = 7
 
 // watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's last
 // day, wherever a correction moves that. The lane ends with followScope.
-func (c admissionCase) watchSupplement(k caserun.Case, hasEnded func() bool) {
-	if !k.UsesNewPath(gate.AbandonedSupplementLapses) {
+func (c admissionCase) watchSupplement(lane caserun.Case, hasEnded func() bool) {
+	if !lane.UsesNewPath(gate.AbandonedSupplementLapses) {
 		return
 	}
-	k.Background(func(side caserun.Case) {
+	lane.Background(func(side caserun.Case) {
 		for !hasEnded() && !side.IsOver() {
 			moved := caserun.ChangeOf(side, func() calendar.Date { return c.matter.End })
 			c.onLane(side).lapseUnless(func() bool { return hasEnded() || moved() })

@@ -79,7 +79,7 @@ func (c admissionCase) resumeExecution(period int) (procedure.Outcome, error) {
 
 // startHandover starts runHandover for one community on a lane of its own.
 func (c admissionCase) startHandover(h *caserun.UnitLane) {
-	c.Units().Start(&c.run.lanes, h, func(k caserun.Case) { c.onLane(k).runHandover(h) })
+	c.Units().Start(&c.run.lanes, h, func(lane caserun.Case) { c.onLane(lane).runHandover(h) })
 }
 
 // runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay

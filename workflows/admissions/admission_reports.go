@@ -29,9 +29,9 @@ func (c admissionCase) awaitFinalReport(p period) bool {
 func (c admissionCase) startReport(unit string, p period, subject string) {
 	lane := &caserun.UnitLane{Unit: unit}
 	moot := func() bool { return c.run.ended || (!c.Corrections().IsFollowingChanges() && c.hasMoved(p)) }
-	c.Units().Start(&c.run.lanes, lane, func(k caserun.Case) {
-		answer, _ := k.Units().DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
-			k.Deadlines().DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))
+	c.Units().Start(&c.run.lanes, lane, func(inner caserun.Case) {
+		answer, _ := inner.Units().DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
+			inner.Deadlines().DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))
 		lane.Done = true
 		if answer != procedure.NoAnswer {
 			c.run.reported[unit] = max(c.run.reported[unit], p.n)
@@ -64,8 +64,8 @@ func (c admissionCase) askForLastReport(unit string) {
 // dates or of the choice closes it.
 func (c admissionCase) resumeReport(lane *caserun.UnitLane) {
 	changed := caserun.ChangeOf(c.Case, func() string { return fmt.Sprint(c.matter.Start, c.matter.End, c.matter.Reports) })
-	c.Units().Start(&c.run.lanes, lane, func(k caserun.Case) {
-		k.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
+	c.Units().Start(&c.run.lanes, lane, func(inner caserun.Case) {
+		inner.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
 		lane.Done = true
 	})
 }

@@ -26,7 +26,7 @@ func (c admissionCase) followUrgency() {
 		c.Deadlines().LiftLimit()
 	case c.RunningClock(title) == nil:
 		limit := c.StartClock(title, title, *procedure.Workdays(admission.Regularisation), admission.Emergency)
-		c.Deadlines().Watch(limit, func(k caserun.Case) { c.onLane(k).lapseEmergency() })
+		c.Deadlines().Watch(limit, func(lane caserun.Case) { c.onLane(lane).lapseEmergency() })
 		c.Deadlines().SetLimit(limit)
 	}
 }

@@ -24,9 +24,9 @@ func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		unit := facts.Department
 		c.Decide(refusal.DepartmentKnows, caserun.For(unit), caserun.Until(func() bool { return facts.Department != unit }), caserun.WithCloseReason(caserun.WhyReplaced))
 	}
-	c.OnCorrection(func(k caserun.Case, made procedure.Correction) {
+	c.OnCorrection(func(c caserun.Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, "department") {
-			notifyDepartment(k)
+			notifyDepartment(c)
 		}
 	})
 	c.Together(

@@ -49,11 +49,11 @@ func TestNaming_TheMatterGoesToWhomTheAnswerNames(t *testing.T) {
 	c.On("2026-09-07 11:00", "dispatch", "", naming("0102", procedure.CommunityDirector, procedure.Community), "")
 	c.Say("2026-09-07 12:00", "sign", wt.Director("0102"), procedure.Agree, "")
 
-	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
+	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 		var to procedure.Holder
-		answer := k.Chain(dispatchTo(dispatch, &to))
-		k.Decide(sign, caserun.To(&to))
-		return k.Close(procedure.Completed, string(answer)+" "+to.Unit)
+		answer := c.Chain(dispatchTo(dispatch, &to))
+		c.Decide(sign, caserun.To(&to))
+		return c.Close(procedure.Completed, string(answer)+" "+to.Unit)
 	})
 
 	require.Equal(t, "accept 0102", o.Result)
@@ -72,11 +72,11 @@ func TestNaming_APersonIsAskedByName(t *testing.T) {
 	c.On("2026-09-07 12:00", "sign", "", wt.Agreeing(wt.Person("副主任", "0102", procedure.CommunityDirector)), "task.not_holder")
 	c.On("2026-09-07 13:00", "sign", "", wt.Agreeing(she), "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 		var to procedure.Holder
-		answer := k.Chain(dispatchTo(dispatch, &to))
-		k.Decide(sign, caserun.To(&to))
-		return k.Close(procedure.Completed, string(answer))
+		answer := c.Chain(dispatchTo(dispatch, &to))
+		c.Decide(sign, caserun.To(&to))
+		return c.Close(procedure.Completed, string(answer))
 	})
 
 	require.Equal(t, "示例-主任0102（石榴巷社区）", c.OpenedAt("sign", "")[0].Holder.Title())
@@ -94,8 +94,8 @@ func TestNaming_InAChain(t *testing.T) {
 	c.Say("2026-09-07 15:00", "sign", wt.Director("0103"), procedure.Agree, "")
 
 	var handler procedure.Holder
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		return k.Close(procedure.Completed, string(k.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))))
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		return c.Close(procedure.Completed, string(c.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))))
 	})
 
 	var asked []string

@@ -32,7 +32,7 @@ func newAmendments() amendments {
 // OnAmendment registers follow to run each time the amendment (变更) that stage decides is made. follow runs on the amendment's own
 // lane, after OnNewFacts's function has applied the new facts. Other lanes continue when follow first waits. The case does not end
 // normally before follow has returned.
-func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
+func (c Case) OnAmendment(stage procedure.Stage, follow func(c Case)) {
 	c.consequences[stage.Name] = follow
 }
 
@@ -40,30 +40,30 @@ func (c Case) OnAmendment(stage procedure.Stage, follow func(k Case)) {
 func (c Case) Amendments(stage procedure.Stage) int { return c.made[stage.Name] }
 
 // trackPosition updates the current segment and the open waits from an event.
-func (f *caseState) trackPosition(kind procedure.EventType, payload any) {
+func (state *caseState) trackPosition(kind procedure.EventType, payload any) {
 	switch p := payload.(type) {
 	case procedure.Entered:
-		f.segment = p.Segment
+		state.segment = p.Segment
 	case procedure.Waiting:
 		if kind == procedure.WaitClosed {
-			delete(f.waits, p.Wait)
+			delete(state.waits, p.Wait)
 			return
 		}
-		f.waits[p.Wait] = p.What
-		f.segment = cmp.Or(p.Segment, f.segment)
+		state.waits[p.Wait] = p.What
+		state.segment = cmp.Or(p.Segment, state.segment)
 	}
 }
 
 // openNames returns the names of the open stages, amendments and waits.
-func (f *caseState) openNames() []string {
-	names := slicex.Map(f.liveTasks(), func(t *task) string { return t.round.stage.Name })
-	for _, s := range f.def.Amendments() {
-		if f.opening[s.Name] {
+func (state *caseState) openNames() []string {
+	names := slicex.Map(state.liveTasks(), func(t *task) string { return t.round.stage.Name })
+	for _, s := range state.def.Amendments() {
+		if state.opening[s.Name] {
 			names = append(names, s.Name)
 		}
 	}
-	for _, id := range workflow.DeterministicKeys(f.waits) {
-		names = append(names, f.waits[id])
+	for _, id := range workflow.DeterministicKeys(state.waits) {
+		names = append(names, state.waits[id])
 	}
 	return names
 }
@@ -86,7 +86,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	stage.Segment = cmp.Or(c.segment, stage.Segment) // the case stays where it is on the stage bar
 	c.opening[stage.Name] = true
 	c.emit(c.ctx, procedure.AmendmentOpened, cmd.Actor, cmd.ID, procedure.Amending{Stage: stage.Name, Title: stage.Title})
-	c.runDetached(func(k Case) { k.runAmendment(stage) })
+	c.runDetached(func(c Case) { c.runAmendment(stage) })
 	return nil
 }
 
@@ -120,9 +120,9 @@ func (c Case) areOtherLanesIdle() bool {
 }
 
 // isAnyLaneWaking reports whether any waiting lane that the filter some accepts has a wake condition that is true now.
-func (f *caseState) isAnyLaneWaking(some func(*Lane) bool) bool {
+func (state *caseState) isAnyLaneWaking(some func(*Lane) bool) bool {
 	//workflowcheck:ignore the conditions change nothing, so their order does not matter
-	for l, enough := range f.parked {
+	for l, enough := range state.parked {
 		if some(l) && enough() {
 			return true
 		}
@@ -138,6 +138,6 @@ func (c Case) AwaitChanges() {
 	}
 }
 
-func (f *caseState) areChangesSettled() bool {
-	return f.runningConsequences == 0 && f.correction.pending == nil
+func (state *caseState) areChangesSettled() bool {
+	return state.runningConsequences == 0 && state.correction.pending == nil
 }

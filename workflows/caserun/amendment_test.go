@@ -42,18 +42,18 @@ func amendableTrial(c *wt.Harness, figures map[string]int64, body func(caserun.C
 	}
 	c.Play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 		facts := caserun.Facts{Title: "试办", Communities: wt.Communities}
-		k := caserun.NewCase(ctx, amendable, f, facts)
-		k.OnNewFacts(func(json.RawMessage) (caserun.Facts, error) { return facts, nil })
-		body(k)
-		return k.Close(procedure.Completed, "办成")
+		c := caserun.NewCase(ctx, amendable, f, facts)
+		c.OnNewFacts(func(json.RawMessage) (caserun.Facts, error) { return facts, nil })
+		body(c)
+		return c.Close(procedure.Completed, "办成")
 	}, f)
 	require.Empty(c.T, c.Ledger().Faults)
 }
 
-func inOrder(k caserun.Case) {
-	k.Decide(wt.StageA)
-	k.Decide(stageC)
-	k.Decide(rightFirst)
+func inOrder(c caserun.Case) {
+	c.Decide(wt.StageA)
+	c.Decide(stageC)
+	c.Decide(rightFirst)
 }
 
 func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
@@ -70,9 +70,9 @@ func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
 	c.Order("2026-09-07 13:00", amending(mover), "amend.closed")
 	c.Say("2026-09-07 14:00", "d", inspector, procedure.Agree, "")
 
-	amendableTrial(c, nil, func(k caserun.Case) {
-		k.OnAmendment(moveDay, func(k caserun.Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
-		inOrder(k)
+	amendableTrial(c, nil, func(c caserun.Case) {
+		c.OnAmendment(moveDay, func(c caserun.Case) { c.Post(procedure.Posted{Title: "变更公告"}) })
+		inOrder(c)
 	})
 
 	require.Equal(t, "a1 move1 c1 d1", c.Path())
@@ -88,7 +88,7 @@ func TestAmendment_AFigureNamesTheDecider(t *testing.T) {
 	c.Say("2026-09-07 10:02", "move", wt.Office, procedure.Abandon, "")
 	c.Say("2026-09-07 11:00", "a", wt.Office, procedure.Agree, "")
 
-	amendableTrial(c, map[string]int64{"mover": 1}, func(k caserun.Case) { k.Decide(wt.StageA) })
+	amendableTrial(c, map[string]int64{"mover": 1}, func(c caserun.Case) { c.Decide(wt.StageA) })
 }
 
 // The task outlasts the step from one stage of the window to the next. The reply that ends the window closes it too.
@@ -128,11 +128,11 @@ func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
 	c.Say("2026-09-07 12:00", "d", inspector, procedure.Agree, "")
 	var asOf procedure.AsOf
 
-	amendableTrial(c, nil, func(k caserun.Case) {
-		k.OnAmendment(moveDay, func(k caserun.Case) { k.Post(procedure.Posted{Title: "变更公告"}) })
-		k.Await(procedure.Waiting{What: "pause", For: "投票日"}, func() bool { return k.Amendments(moveDay) == 1 })
-		asOf = k.Corrections().AsOf()
-		k.Decide(rightFirst)
+	amendableTrial(c, nil, func(c caserun.Case) {
+		c.OnAmendment(moveDay, func(c caserun.Case) { c.Post(procedure.Posted{Title: "变更公告"}) })
+		c.Await(procedure.Waiting{What: "pause", For: "投票日"}, func() bool { return c.Amendments(moveDay) == 1 })
+		asOf = c.Corrections().AsOf()
+		c.Decide(rightFirst)
 	})
 
 	require.Equal(t, []procedure.EventType{procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.WaitClosed,
@@ -147,9 +147,9 @@ func TestAmendment_TheCaseWaitsForTheConsequences(t *testing.T) {
 	c.Say("2026-09-07 12:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 13:00", "d", inspector, procedure.Agree, "")
 
-	amendableTrial(c, nil, func(k caserun.Case) {
-		k.OnAmendment(moveDay, func(k caserun.Case) { k.Decide(rightFirst) })
-		k.Decide(wt.StageA)
+	amendableTrial(c, nil, func(c caserun.Case) {
+		c.OnAmendment(moveDay, func(c caserun.Case) { c.Decide(rightFirst) })
+		c.Decide(wt.StageA)
 	})
 
 	require.Equal(t, "2026-09-07 13:00", wt.When(c.Of(procedure.CaseClosed)[0]))
@@ -169,9 +169,9 @@ func TestAmendment_RefusesAStaleForm(t *testing.T) {
 	})
 	c.Say("2026-09-07 15:00", "a", wt.Office, procedure.Agree, "")
 
-	amendableTrial(c, nil, func(k caserun.Case) {
-		k.Decide(wt.StageA)
-		require.Equal(t, 2, k.Amendments(moveDay))
+	amendableTrial(c, nil, func(c caserun.Case) {
+		c.Decide(wt.StageA)
+		require.Equal(t, 2, c.Amendments(moveDay))
 	})
 }
 
@@ -186,9 +186,9 @@ func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
 		return family.AmendmentFaults(amendable, [][]procedure.Event{c.Events})
 	}
 	require.Equal(t, []string{"in no story does anything follow from the amendment move",
-		"the window of move names pause, which is no stage and no wait of any story"}, play(func(k caserun.Case) { k.Decide(wt.StageA) }))
-	require.Empty(t, play(func(k caserun.Case) {
-		k.Await(procedure.Waiting{What: "pause", For: "改期"}, func() bool { return k.Amendments(moveDay) > 0 })
-		k.Decide(wt.StageA)
+		"the window of move names pause, which is no stage and no wait of any story"}, play(func(c caserun.Case) { c.Decide(wt.StageA) }))
+	require.Empty(t, play(func(c caserun.Case) {
+		c.Await(procedure.Waiting{What: "pause", For: "改期"}, func() bool { return c.Amendments(moveDay) > 0 })
+		c.Decide(wt.StageA)
 	}))
 }

@@ -68,35 +68,35 @@ func Open[F any](ctx workflow.Context, def procedure.Procedure, filing procedure
 // NewCase creates the state of a case and registers its update and signal handlers. It emits CaseStarted, or restores the saved
 // state if the case has continued as new.
 func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
-	f := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
+	state := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
 		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*sentCopy{}, seen: map[string]procedure.Receipt{}}
-	if f.clock.Speed == 0 {
-		f.clock = procedure.RealClock()
+	if state.clock.Speed == 0 {
+		state.clock = procedure.RealClock()
 	}
-	f.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
-	c := Case{ctx: ctx, lane: &Lane{name: "1"}, caseState: f}
-	f.markBusy(c.lane)
-	f.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
-	if f.player = playerOf(ctx); f.player == nil {
+	state.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
+	c := Case{ctx: ctx, lane: &Lane{name: "1"}, caseState: state}
+	state.markBusy(c.lane)
+	state.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
+	if state.player = playerOf(ctx); state.player == nil {
 		c.acceptCommands(ctx)
 	} else {
-		f.player.kase = c
+		state.player.kase = c
 	}
-	if f.journal() == nil {
-		workflow.Go(ctx, f.followClock)
+	if state.journal() == nil {
+		workflow.Go(ctx, state.followClock)
 	}
 	workflow.Go(ctx, c.receiveCalendar)
 	if filing.Parent != nil {
 		c.Links().Listen()
 	}
 	if filing.Resume != nil {
-		f.restoreCommon(*filing.Resume)
-		if len(f.children) > 0 {
+		state.restoreCommon(*filing.Resume)
+		if len(state.children) > 0 {
 			c.Links().Listen()
 		}
 		return c
 	}
-	f.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command, procedure.Started{Filing: filing, Title: facts.Title})
+	state.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command, procedure.Started{Filing: filing, Title: facts.Title})
 	return c
 }
 
@@ -108,23 +108,25 @@ func (c Case) acceptCommands(ctx workflow.Context) {
 
 // followClock applies each signal that changes the case time (setClock), until ctx ends. It does not block in Receive, which would take
 // a signal away before the command that arrives with it could see it.
-func (f *caseState) followClock(ctx workflow.Context) {
-	for workflow.Await(ctx, func() bool { return f.clockSignals.Len() > 0 }) == nil {
-		f.receiveClock()
+func (state *caseState) followClock(ctx workflow.Context) {
+	for workflow.Await(ctx, func() bool { return state.clockSignals.Len() > 0 }) == nil {
+		state.receiveClock()
 	}
 }
 
 // setClock replaces the mapping from engine time to case time, which makes every wait reset its timer.
-func (f *caseState) setClock(k procedure.Clock) { f.clock, f.jumps = k, f.jumps+1 }
+func (state *caseState) setClock(clock procedure.Clock) {
+	state.clock, state.jumps = clock, state.jumps+1
+}
 
 // receiveClock applies all pending clock signals without blocking. Update handlers need it: they run before followClock does.
-func (f *caseState) receiveClock() {
+func (state *caseState) receiveClock() {
 	for {
-		var k procedure.Clock
-		if !f.clockSignals.ReceiveAsync(&k) {
+		var clock procedure.Clock
+		if !state.clockSignals.ReceiveAsync(&clock) {
 			return
 		}
-		f.setClock(k)
+		state.setClock(clock)
 	}
 }
 
@@ -194,26 +196,26 @@ func (c Case) OnNewFacts(renew func(json.RawMessage) (Facts, error)) { c.caseSta
 
 // applyForm replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
 // event. If the facts cannot be decoded, it fails the case and returns nil.
-func (f *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
+func (state *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
-	facts, err := f.applyFacts(a.Facts)
+	facts, err := state.applyFacts(a.Facts)
 	if err != nil {
-		f.err = fmt.Errorf("facts of the corrected %s: %w", f.filing.Case, err)
+		state.err = fmt.Errorf("facts of the corrected %s: %w", state.filing.Case, err)
 		return nil
 	}
 	community := ""
-	moves := at.Revises() || (cmd.Correction != nil && f.filing.Definition != "")
-	if moves && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, f.facts.Communities) {
+	moves := at.Revises() || (cmd.Correction != nil && state.filing.Definition != "")
+	if moves && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, state.facts.Communities) {
 		community = facts.Communities[0]
 	}
-	f.facts, f.filing.Facts = facts, a.Facts
-	f.corrections++
-	f.asOf = procedure.AsOf{Case: f.filing.Case, Command: cmd.ID}
+	state.facts, state.filing.Facts = facts, a.Facts
+	state.corrections++
+	state.asOf = procedure.AsOf{Case: state.filing.Case, Command: cmd.ID}
 	if a.Part == nil {
-		f.amended = f.seq + 1
+		state.amended = state.seq + 1
 	}
-	filled := a.Filled || ((at.Anew || at.Decides) && f.filing.Definition != "") // such a stage of a definition corrects nothing
-	return &procedure.Amends{Version: f.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
+	filled := a.Filled || ((at.Anew || at.Decides) && state.filing.Definition != "") // such a stage of a definition corrects nothing
+	return &procedure.Amends{Version: state.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
 		Community: community, Part: a.Part}
 }
 
@@ -232,12 +234,12 @@ func (c Case) resolvePlan(r activities.PlanRequest, summary string) (activities.
 }
 
 // runPlanActivity completes r with the case's own data, and runs the activity that resolves holders and deadlines.
-func (f *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
-	r.Case = f.filing.Case
-	r.District = f.filing.District
-	r.Initiator = f.filing.Initiator.Unit
-	r.Communities = f.facts.Communities
-	r.Now = f.now(ctx)
-	r.AsOf = f.asOf
+func (state *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
+	r.Case = state.filing.Case
+	r.District = state.filing.District
+	r.Initiator = state.filing.Initiator.Unit
+	r.Communities = state.facts.Communities
+	r.Now = state.now(ctx)
+	r.AsOf = state.asOf
 	return p, readActivity(ctx, summary, coreActivities.Plan, &p, r)
 }

@@ -43,7 +43,7 @@ func Side(stages ...procedure.Stage) ChainLink {
 // Reviewing returns the link of a review that may ask the applicant for a supplement (补正), any number of times. The
 // named clock is paused meanwhile. The link's answer is the last review's, or Abandon if the applicant gives up. watch is
 // called before each supplement, with a condition that becomes true when that has ended. It must not block.
-func Reviewing(review, supplement procedure.Stage, clock string, watch func(k Case, hasEnded func() bool)) ChainLink {
+func Reviewing(review, supplement procedure.Stage, clock string, watch func(c Case, hasEnded func() bool)) ChainLink {
 	return ChainLink{[]procedure.Stage{review}, func(c Case, again []Option) *Round {
 		r := c.runRound(review, again...)
 		for r != nil && r.answer == procedure.Supplement {
@@ -81,7 +81,7 @@ func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock
 
 // Before returns the link with prepare called each time before it runs. isTakenBack is true if it runs because its
 // answer was taken back.
-func (s ChainLink) Before(prepare func(k Case, isTakenBack bool)) ChainLink {
+func (s ChainLink) Before(prepare func(c Case, isTakenBack bool)) ChainLink {
 	return ChainLink{s.stages, func(c Case, again []Option) *Round {
 		prepare(c, len(again) > 0)
 		return s.run(c, again)
@@ -89,7 +89,7 @@ func (s ChainLink) Before(prepare func(k Case, isTakenBack bool)) ChainLink {
 }
 
 // After returns the link with follow called on each of its answers, before the chain goes on.
-func (s ChainLink) After(follow func(k Case, answer procedure.Answer)) ChainLink {
+func (s ChainLink) After(follow func(c Case, answer procedure.Answer)) ChainLink {
 	return ChainLink{s.stages, func(c Case, again []Option) *Round {
 		r := s.run(c, again)
 		if r != nil {

@@ -106,7 +106,7 @@ func (c Control) isAtRest() bool {
 func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedCase {
 	s := SavedCase{Resume: c.saveCommon(), State: c.state, Sealed: c.irrevocable, Approved: c.approved, Amends: c.corrections,
 		Amended: c.amended, AsOf: c.asOf, Early: c.early, Followers: c.followers, Objections: c.objections}
-	clocks := slices.DeleteFunc(slices.Clone(c.clocks), func(k *Clock) bool { return k.stopped })
+	clocks := slices.DeleteFunc(slices.Clone(c.clocks), func(clock *Clock) bool { return clock.stopped })
 	kept := map[*Round]bool{}
 	saveRounds(func(r *Round) *SavedLineRound {
 		if r == nil {
@@ -123,8 +123,8 @@ func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedC
 		saved.ClockNo = slices.Index(clocks, r.clock) + 1
 		return saved
 	})
-	for _, k := range clocks {
-		s.Clocks = append(s.Clocks, k.save())
+	for _, clock := range clocks {
+		s.Clocks = append(s.Clocks, clock.save())
 	}
 	s.Order = slices.DeleteFunc(slices.Clone(c.order), func(id string) bool { return !kept[c.tasks[id].round] })
 	return s

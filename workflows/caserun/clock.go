@@ -37,61 +37,61 @@ type Clock struct {
 }
 
 // Deadline returns the end of the clock's period.
-func (k *Clock) Deadline() calendar.Deadline { return k.deadline }
+func (clock *Clock) Deadline() calendar.Deadline { return clock.deadline }
 
 // Fix keeps every pause from moving the deadline, because it has been announced.
-func (k *Clock) Fix() { k.fixed = true }
+func (clock *Clock) Fix() { clock.fixed = true }
 
 // IsPaused reports whether the procedure or an official has paused the clock.
-func (k *Clock) IsPaused() bool { return k.held || k.ordered }
+func (clock *Clock) IsPaused() bool { return clock.held || clock.ordered }
 
 // IsPausable reports whether the clock runs, and a pause would move its deadline.
-func (k *Clock) IsPausable() bool { return !k.IsPaused() && !k.stopped && !k.fixed }
+func (clock *Clock) IsPausable() bool { return !clock.IsPaused() && !clock.stopped && !clock.fixed }
 
-func (k *Clock) nextAlarm() *procedure.Alarm {
-	if k.IsPaused() || len(k.alarms) == 0 || k.limited.precedes(k.alarms[0]) {
+func (clock *Clock) nextAlarm() *procedure.Alarm {
+	if clock.IsPaused() || len(clock.alarms) == 0 || clock.limited.precedes(clock.alarms[0]) {
 		return nil
 	}
-	return &k.alarms[0]
+	return &clock.alarms[0]
 }
 
-func (k *Clock) removeAlarm(a *procedure.Alarm) {
-	k.alarms = slices.DeleteFunc(slices.Clone(k.alarms), func(o procedure.Alarm) bool { return o == *a })
+func (clock *Clock) removeAlarm(a *procedure.Alarm) {
+	clock.alarms = slices.DeleteFunc(slices.Clone(clock.alarms), func(o procedure.Alarm) bool { return o == *a })
 }
 
-func (k *Clock) postponeAlarms(d time.Duration) {
-	k.alarms = slices.Clone(k.alarms)
-	for i := range k.alarms {
-		k.alarms[i].At = k.alarms[i].At.Add(d)
+func (clock *Clock) postponeAlarms(d time.Duration) {
+	clock.alarms = slices.Clone(clock.alarms)
+	for i := range clock.alarms {
+		clock.alarms[i].At = clock.alarms[i].At.Add(d)
 	}
 }
 
 // due returns the deadline's moment, its day and whether it is provisional; zero values while the clock is paused.
-func (k *Clock) due() (*time.Time, string, bool) {
-	if k.IsPaused() || k.deadline.Open {
+func (clock *Clock) due() (*time.Time, string, bool) {
+	if clock.IsPaused() || clock.deadline.Open {
 		return nil, "", false
 	}
-	return new(k.deadline.Due), k.deadline.Day.String(), k.deadline.Provisional
+	return new(clock.deadline.Due), clock.deadline.Day.String(), clock.deadline.Provisional
 }
 
 // RunningClock returns the clock with this name that has not been stopped, or nil. It may be paused.
-func (f *caseState) RunningClock(name string) *Clock {
+func (state *caseState) RunningClock(name string) *Clock {
 	if name == "" {
 		return nil
 	}
-	i := slices.IndexFunc(f.clocks, func(k *Clock) bool { return k.name == name && !k.stopped })
+	i := slices.IndexFunc(state.clocks, func(clock *Clock) bool { return clock.name == name && !clock.stopped })
 	if i < 0 {
 		return nil
 	}
-	return f.clocks[i]
+	return state.clocks[i]
 }
 
 // AddClock starts a clock with a deadline that is already computed.
 func (c Deadlines) AddClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *Clock {
-	k := &Clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
-	c.clocks = append(c.clocks, k)
+	clock := &Clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
+	c.clocks = append(c.clocks, clock)
 	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: name, Title: title, Basis: basis, Deadline: d})
-	return k
+	return clock
 }
 
 // StartClock starts a named clock of the case (审批时限) that runs for span from now. It returns nil if the case is over.
@@ -125,9 +125,9 @@ func (c Deadlines) StartClockFrom(anchor time.Time, name, title string, span pro
 	if !ok {
 		return nil
 	}
-	k := c.AddClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
-	c.noteEntry(pathEntry{key: key, clock: k})
-	return k
+	clock := c.AddClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
+	c.noteEntry(pathEntry{key: key, clock: clock})
+	return clock
 }
 
 // DeadlineFrom computes the end of a period that begins at anchor, by the current working calendar. title labels the activity. An
@@ -142,105 +142,105 @@ func (c Case) DeadlineFrom(anchor time.Time, title string, period calendar.Perio
 
 // Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on whom the case waits.
 func (c Deadlines) Pause(name, ground, wait string) {
-	if k := c.RunningClock(name); k != nil && !c.IsOver() {
-		c.pauseClock(c.ctx, k, ground, wait, procedure.SystemEngine, "")
-		k.held = true
+	if clock := c.RunningClock(name); clock != nil && !c.IsOver() {
+		c.pauseClock(c.ctx, clock, ground, wait, procedure.SystemEngine, "")
+		clock.held = true
 	}
 }
 
 // Resume ends the pause that Pause began; the clock keeps its remaining days. It stays paused if an official has paused it too.
 func (c Deadlines) Resume(name string) {
-	k := c.RunningClock(name)
-	if k == nil || !k.held || c.IsOver() {
+	clock := c.RunningClock(name)
+	if clock == nil || !clock.held || c.IsOver() {
 		return
 	}
-	if k.ordered {
-		k.held = false
+	if clock.ordered {
+		clock.held = false
 		return
 	}
-	_, err := c.resumeClock(c.ctx, k, procedure.SystemEngine, "")
+	_, err := c.resumeClock(c.ctx, clock, procedure.SystemEngine, "")
 	c.Fail(err)
 }
 
 // Extend lengthens the named clock (延期) by the period `by`. If its unit is not the clock's, it counts from the current deadline.
 func (c Deadlines) Extend(name string, by calendar.Period) {
-	k := c.RunningClock(name)
-	if k == nil || c.IsOver() {
+	clock := c.RunningClock(name)
+	if clock == nil || c.IsOver() {
 		return
 	}
-	in := k.countedFrom(k.deadline.Anchor, k.deadline.Rule)
+	in := clock.countedFrom(clock.deadline.Anchor, clock.deadline.Rule)
 	in.Rule.Period.N += by.N
-	if by.Unit != k.deadline.Rule.Period.Unit {
-		in.Anchor, in.Rule = k.deadline.Due.Add(-time.Second), calendar.Within(by)
+	if by.Unit != clock.deadline.Rule.Period.Unit {
+		in.Anchor, in.Rule = clock.deadline.Due.Add(-time.Second), calendar.Within(by)
 	}
-	c.once("extension "+name, func() { c.redateClock(k, "延期", in) })
+	c.once("extension "+name, func() { c.redateClock(clock, "延期", in) })
 }
 
 // applyDeadline gives a clock and its tasks the recomputed dates of p, and records the change.
-func (c Case) applyDeadline(k *Clock, p activities.Plan, by procedure.Actor, command string) {
-	was := k.deadline.Day.String()
-	k.deadline, k.alarms = *p.Deadline, p.Alarms
-	k.version++
-	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Was: was})
-	c.redateTasks(c.ctx, k, k.IsPaused())
+func (c Case) applyDeadline(clock *Clock, p activities.Plan, by procedure.Actor, command string) {
+	was := clock.deadline.Day.String()
+	clock.deadline, clock.alarms = *p.Deadline, p.Alarms
+	clock.version++
+	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline, Was: was})
+	c.redateTasks(c.ctx, clock, clock.IsPaused())
 }
 
-// StopClock stops a clock because its duty is fulfilled. It does nothing if k is nil or already stopped, or while the case goes back.
-func (c Case) StopClock(k *Clock) {
+// StopClock stops a clock because its duty is fulfilled. It does nothing if clock is nil or already stopped, or while the case goes back.
+func (c Case) StopClock(clock *Clock) {
 	if !c.Corrections().IsGoingBack() {
-		c.stopClock(c.ctx, k)
+		c.stopClock(c.ctx, clock)
 	}
 }
 
-func (f *caseState) stopClock(ctx workflow.Context, k *Clock) {
-	if k == nil || k.stopped {
+func (state *caseState) stopClock(ctx workflow.Context, clock *Clock) {
+	if clock == nil || clock.stopped {
 		return
 	}
-	k.stopped = true
-	k.version++
-	f.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
+	clock.stopped = true
+	clock.version++
+	state.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline})
 }
 
-// pauseClock records k's pause and clears its tasks' deadlines, unless k is paused already. The caller then sets k.held or k.ordered.
-func (f *caseState) pauseClock(ctx workflow.Context, k *Clock, ground, wait string, by procedure.Actor, command string) {
-	if k.IsPaused() {
+// pauseClock records clock's pause and clears its tasks' deadlines, unless clock is paused already. The caller then sets clock.held or clock.ordered.
+func (state *caseState) pauseClock(ctx workflow.Context, clock *Clock, ground, wait string, by procedure.Actor, command string) {
+	if clock.IsPaused() {
 		return
 	}
-	k.version++
-	k.pauses = append(k.pauses, calendar.Pause{From: f.now(ctx), Ground: procedure.GroundTitle(ground)})
-	f.emit(ctx, procedure.ClockPaused, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Ground: ground, Wait: wait})
-	f.redateTasks(ctx, k, true)
+	clock.version++
+	clock.pauses = append(clock.pauses, calendar.Pause{From: state.now(ctx), Ground: procedure.GroundTitle(ground)})
+	state.emit(ctx, procedure.ClockPaused, by, command, procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline, Ground: ground, Wait: wait})
+	state.redateTasks(ctx, clock, true)
 }
 
 // resumeClock ends a clock's pause, and recomputes and records its deadline, alarms and task dates. It reports whether this call
 // resumed the clock: during the computation another command may have resumed it, or the case may have ended.
-func (c Case) resumeClock(ctx workflow.Context, k *Clock, by procedure.Actor, command string) (bool, error) {
+func (c Case) resumeClock(ctx workflow.Context, clock *Clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
-	pauses := slices.Clone(k.pauses)
+	pauses := slices.Clone(clock.pauses)
 	pauses[len(pauses)-1].To = &now
-	r := k.reminds
-	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: k.deadline.Rule, Pauses: pauses}
-	p, err := c.runPlanActivity(ctx, r, k.title+"：恢复计时")
-	if err != nil || !k.IsPaused() || k.stopped || c.IsOver() {
+	r := clock.reminds
+	r.Reckon = &activities.DeadlineInput{Anchor: clock.deadline.Anchor, Rule: clock.deadline.Rule, Pauses: pauses}
+	p, err := c.runPlanActivity(ctx, r, clock.title+"：恢复计时")
+	if err != nil || !clock.IsPaused() || clock.stopped || c.IsOver() {
 		return false, err
 	}
-	k.held, k.ordered = false, false
-	k.pauses, k.deadline, k.alarms = pauses, *p.Deadline, p.Alarms
-	k.version++
-	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{Clock: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline})
-	c.redateTasks(ctx, k, false)
+	clock.held, clock.ordered = false, false
+	clock.pauses, clock.deadline, clock.alarms = pauses, *p.Deadline, p.Alarms
+	clock.version++
+	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline})
+	c.redateTasks(ctx, clock, false)
 	return true, nil
 }
 
-// redateTasks records a new deadline for each open task on clock k. If paused is set, it records that the tasks have no deadline.
-func (f *caseState) redateTasks(ctx workflow.Context, k *Clock, paused bool) {
-	for _, t := range f.liveTasks() {
-		if t.round.clock == k {
+// redateTasks records a new deadline for each open task on clock. If paused is set, it records that the tasks have no deadline.
+func (state *caseState) redateTasks(ctx workflow.Context, clock *Clock, paused bool) {
+	for _, t := range state.liveTasks() {
+		if t.round.clock == clock {
 			p := procedure.Redated{Task: t.id}
 			if !paused {
-				p = f.refreshTaskDeadline(ctx, t)
+				p = state.refreshTaskDeadline(ctx, t)
 			}
-			f.emit(ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
+			state.emit(ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
 		}
 	}
 }

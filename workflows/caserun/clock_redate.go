@@ -13,38 +13,38 @@ import (
 // This file moves the deadlines of running clocks, after the facts from which they were counted have changed.
 
 // countedFrom returns the description of a deadline that runs from anchor by rule, with the pauses that the clock has had.
-func (k *Clock) countedFrom(anchor time.Time, rule calendar.Rule) activities.DeadlineInput {
-	return activities.DeadlineInput{Anchor: anchor, Rule: rule, Pauses: slices.Clone(k.pauses)}
+func (clock *Clock) countedFrom(anchor time.Time, rule calendar.Rule) activities.DeadlineInput {
+	return activities.DeadlineInput{Anchor: anchor, Rule: rule, Pauses: slices.Clone(clock.pauses)}
 }
 
-// planDeadline computes the deadline that in describes for the clock k, and reports whether k still runs. why labels the activity.
-func (c Case) planDeadline(k *Clock, why string, in activities.DeadlineInput) (activities.Plan, bool) {
-	r := k.reminds
+// planDeadline computes the deadline that in describes for the clock, and reports whether clock still runs. why labels the activity.
+func (c Case) planDeadline(clock *Clock, why string, in activities.DeadlineInput) (activities.Plan, bool) {
+	r := clock.reminds
 	r.Reckon = &in
-	p, ok := c.resolvePlan(r, k.title+"："+why)
-	return p, ok && !k.stopped && !c.IsOver()
+	p, ok := c.resolvePlan(r, clock.title+"："+why)
+	return p, ok && !clock.stopped && !c.IsOver()
 }
 
-// redateClock gives the clock k the deadline that in describes, unless it has stopped. why labels the activity.
-func (c Case) redateClock(k *Clock, why string, in activities.DeadlineInput) {
-	if p, ok := c.planDeadline(k, why, in); ok {
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
+// redateClock gives the clock the deadline that in describes, unless it has stopped. why labels the activity.
+func (c Case) redateClock(clock *Clock, why string, in activities.DeadlineInput) {
+	if p, ok := c.planDeadline(clock, why, in); ok {
+		c.applyDeadline(clock, p, procedure.SystemEngine, "")
 	}
 }
 
-// RedateFrom gives the clock k the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
+// RedateFrom gives the clock the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
 // why labels the activity.
-func (c Deadlines) RedateFrom(k *Clock, why string, anchor time.Time, rule calendar.Rule) {
-	c.redateClock(k, why, k.countedFrom(anchor, rule))
+func (c Deadlines) RedateFrom(clock *Clock, why string, anchor time.Time, rule calendar.Rule) {
+	c.redateClock(clock, why, clock.countedFrom(anchor, rule))
 }
 
 // SetDeadline gives a clock without tasks a deadline that is already computed, with another legal basis.
-func (c Deadlines) SetDeadline(k *Clock, d calendar.Deadline, basis procedure.Basis) {
-	was := k.deadline.Day.String()
-	k.deadline, k.basis = d, basis
-	k.version++
+func (c Deadlines) SetDeadline(clock *Clock, d calendar.Deadline, basis procedure.Basis) {
+	was := clock.deadline.Day.String()
+	clock.deadline, clock.basis = d, basis
+	clock.version++
 	c.emit(c.ctx, procedure.ClockRedated, procedure.SystemEngine, "", procedure.Clocked{
-		Clock: k.name, Title: k.title, Basis: k.basis, Deadline: d, Was: was})
+		Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: d, Was: was})
 }
 
 // MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A late round
@@ -75,19 +75,19 @@ func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 // has passed. why labels the activity.
 func (c Deadlines) RedateFixedTasks(why string, due func(stage string) calendar.Date) {
 	for _, t := range c.liveTasks() {
-		k, day := t.round.clock, due(t.round.stage.Name)
-		if k != nil && k.fixed && !day.Before(c.Today()) && day != k.deadline.Day {
-			c.redateClock(k, why, activities.DeadlineInput{Anchor: c.now(c.ctx), On: day})
+		clock, day := t.round.clock, due(t.round.stage.Name)
+		if clock != nil && clock.fixed && !day.Before(c.Today()) && day != clock.deadline.Day {
+			c.redateClock(clock, why, activities.DeadlineInput{Anchor: c.now(c.ctx), On: day})
 		}
 	}
 }
 
 // RedateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each correction of a field.
-func (c Deadlines) RedateOnCorrection(field string, due func(k Case) calendar.Date) {
-	c.OnCorrection(func(k Case, made procedure.Correction) {
+func (c Deadlines) RedateOnCorrection(field string, due func(c Case) calendar.Date) {
+	c.OnCorrection(func(c Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, field) {
-			day := due(k)
-			k.Deadlines().RedateFixedTasks("更正", func(string) calendar.Date { return day })
+			day := due(c)
+			c.Deadlines().RedateFixedTasks("更正", func(string) calendar.Date { return day })
 		}
 	})
 }

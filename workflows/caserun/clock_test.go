@@ -94,11 +94,11 @@ func TestAPausedClockHasNoDeadlineAndNoAlarm(t *testing.T) {
 		isPausable, hasDue, hasAlarm bool
 	}{
 		"running":               {func(*Clock) {}, true, true, true},
-		"held by the procedure": {func(k *Clock) { k.held = true }, false, false, false},
-		"paused by an official": {func(k *Clock) { k.ordered = true }, false, false, false},
-		"stopped":               {func(k *Clock) { k.stopped = true }, false, true, true},
+		"held by the procedure": {func(clock *Clock) { clock.held = true }, false, false, false},
+		"paused by an official": {func(clock *Clock) { clock.ordered = true }, false, false, false},
+		"stopped":               {func(clock *Clock) { clock.stopped = true }, false, true, true},
 		"announced":             {(*Clock).Fix, false, true, true},
-		"without an end":        {func(k *Clock) { k.deadline.Open, k.alarms = true, nil }, true, false, false},
+		"without an end":        {func(clock *Clock) { clock.deadline.Open, clock.alarms = true, nil }, true, false, false},
 	} {
 		b := newBench(t, november(3, 0))
 		b.k.alarms = []procedure.Alarm{{At: november(3, 0), Rung: procedure.RungRed}}
@@ -133,8 +133,8 @@ func TestAClockIsFoundByItsNameUntilItStops(t *testing.T) {
 	b.StopClock(b.k)
 	require.Same(t, b.k, b.RunningClock("review"), "a case that goes back stops no clock")
 	b.lane.section = nil
-	for _, k := range []*Clock{b.k, b.k, nil} {
-		b.StopClock(k)
+	for _, clock := range []*Clock{b.k, b.k, nil} {
+		b.StopClock(clock)
 	}
 	require.Nil(t, b.RunningClock("review"))
 	require.Equal(t, 1, b.k.version)

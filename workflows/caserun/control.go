@@ -19,9 +19,9 @@ type Control struct{ Case }
 // Interpreter is what the interpreter does in place of the case.
 type Interpreter struct {
 	// Amend runs an amendment, with all that follows from it.
-	Amend func(k Case, stage procedure.Stage)
+	Amend func(c Case, stage procedure.Stage)
 	// Migrate moves an idle case to the version of its definition that cmd carries, or returns a refusal and changes nothing.
-	Migrate func(k Case, cmd procedure.Command) error
+	Migrate func(c Case, cmd procedure.Command) error
 	// Position answers the query flow.PositionQuery, and changes nothing.
 	Position func() (flow.Position, error)
 }
@@ -79,22 +79,22 @@ func (l *Lane) IsWaiting() bool { return l.wait != nil }
 func (c Control) ResumeWait(enough func() bool) { c.finishWait(*c.lane.wait, enough) }
 
 // Started returns the moment from which the clock counts. An extension may give its deadline another anchor.
-func (k *Clock) Started() time.Time { return k.started }
+func (clock *Clock) Started() time.Time { return clock.started }
 
 // IsWatched reports whether Watch has been called for the clock.
-func (k *Clock) IsWatched() bool { return k.watched }
+func (clock *Clock) IsWatched() bool { return clock.watched }
 
 // HeldFor returns the title of the ground for which Pause has paused the clock. held is false if it has not.
-func (k *Clock) HeldFor() (ground string, held bool) {
-	if !k.held || len(k.pauses) == 0 {
-		return "", k.held
+func (clock *Clock) HeldFor() (ground string, held bool) {
+	if !clock.held || len(clock.pauses) == 0 {
+		return "", clock.held
 	}
-	return k.pauses[len(k.pauses)-1].Ground, true
+	return clock.pauses[len(clock.pauses)-1].Ground, true
 }
 
-// MoveStart makes the clock k count from start. It keeps its length.
-func (c Control) MoveStart(k *Clock, start time.Time) {
-	anchor := k.deadline.Anchor.Add(start.Sub(k.started)) // an extension in another unit counts from the first deadline
-	k.started = start
-	c.Deadlines().RedateFrom(k, "更正", anchor, k.deadline.Rule)
+// MoveStart makes the clock count from start. It keeps its length.
+func (c Control) MoveStart(clock *Clock, start time.Time) {
+	anchor := clock.deadline.Anchor.Add(start.Sub(clock.started)) // an extension in another unit counts from the first deadline
+	clock.started = start
+	c.Deadlines().RedateFrom(clock, "更正", anchor, clock.deadline.Rule)
 }

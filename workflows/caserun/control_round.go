@@ -149,16 +149,16 @@ func (r *Round) LastDay() calendar.Date {
 // RedateRound gives an open round another period by rule, or the last day on. A period in which others may speak does
 // not become shorter.
 func (c Control) RedateRound(r *Round, rule calendar.Rule, on calendar.Date) {
-	k := r.clock
-	if k == nil {
+	clock := r.clock
+	if clock == nil {
 		return
 	}
-	in := k.countedFrom(k.started, rule)
+	in := clock.countedFrom(clock.started, rule)
 	in.On = on
 	mayShorten := func() bool {
 		return !r.stage.HearsOthers() && (r.stage.Silence == procedure.Duty || c.UsesNewPath(gate.PeriodOfWorkIsShortened))
 	}
-	if p, ok := c.planDeadline(k, "更正", in); ok && (p.Deadline.Due.After(k.deadline.Due) || mayShorten()) {
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
+	if p, ok := c.planDeadline(clock, "更正", in); ok && (p.Deadline.Due.After(clock.deadline.Due) || mayShorten()) {
+		c.applyDeadline(clock, p, procedure.SystemEngine, "")
 	}
 }

@@ -33,7 +33,7 @@ type pendingCorrection struct {
 
 // OnCorrection registers follow to run after each correction has been recorded. It updates what was copied or computed from the
 // corrected values. It runs on the correction's own lane; other lanes continue when it first waits or calls an activity.
-func (c Case) OnCorrection(follow func(k Case, made procedure.Correction)) {
+func (c Case) OnCorrection(follow func(c Case, made procedure.Correction)) {
 	c.correction.followers = append(c.correction.followers, follow)
 }
 
@@ -67,20 +67,20 @@ func (c Corrections) ExplainReplacement(stage procedure.Stage) {
 }
 
 // isHeld reports whether the case waits for a correction that will send it back.
-func (f *caseState) isHeld() bool {
-	return f.correction.pending != nil && f.correction.pending.heldSince != nil
+func (state *caseState) isHeld() bool {
+	return state.correction.pending != nil && state.correction.pending.heldSince != nil
 }
 
 // frozenSince returns since when nobody can answer a round, because of a suspension or a correction, or nil.
-func (f *caseState) frozenSince(r *Round) *time.Time {
-	if f.suspended == nil && f.isHeld() && r.stage.Name != procedure.ConfirmationStage {
-		return f.correction.pending.heldSince
+func (state *caseState) frozenSince(r *Round) *time.Time {
+	if state.suspended == nil && state.isHeld() && r.stage.Name != procedure.ConfirmationStage {
+		return state.correction.pending.heldSince
 	}
-	return f.suspended
+	return state.suspended
 }
 
 // noteMove remembers the events that outdate an assessment: those of the case's own steps.
-func (f *caseState) noteMove(payload any) {
+func (state *caseState) noteMove(payload any) {
 	stage := ""
 	switch p := payload.(type) {
 	case procedure.Answered:
@@ -92,7 +92,7 @@ func (f *caseState) noteMove(payload any) {
 		return
 	}
 	if stage != procedure.ConfirmationStage {
-		f.correction.lastMove = f.seq
+		state.correction.lastMove = state.seq
 	}
 }
 
@@ -112,7 +112,7 @@ func (c Case) checkAssessment(cmd procedure.Command) error {
 func (c Case) startCorrection(cmd procedure.Command) {
 	a := cmd.Correction
 	if len(a.Confirmers) == 0 {
-		c.runDetached(func(k Case) { k.makeCorrection(cmd, cmd.Actor, 0, a.Rework) })
+		c.runDetached(func(c Case) { c.makeCorrection(cmd, cmd.Actor, 0, a.Rework) })
 		return
 	}
 	proposal := procedure.Proposal{CorrectedFields: a.CorrectedFields, Holds: a.Rework != nil}
@@ -122,7 +122,7 @@ func (c Case) startCorrection(cmd procedure.Command) {
 	if proposal.Holds {
 		c.holdTasks()
 	}
-	c.runDetached(func(k Case) { k.settleCorrection(p) })
+	c.runDetached(func(c Case) { c.settleCorrection(p) })
 }
 
 // runDetached starts work on a lane of its own, which outlives the command and ends with the case.
@@ -133,10 +133,10 @@ func (c Case) runDetached(work func(Case)) {
 	c.markBusy(side)
 	ctx, _ := workflow.NewDisconnectedContext(c.ctx)
 	workflow.Go(ctx, func(ctx workflow.Context) {
-		k := Case{ctx: ctx, lane: side, caseState: c.caseState}
-		work(k)
-		k.Flush()
-		k.markIdle(side)
+		lane := Case{ctx: ctx, lane: side, caseState: c.caseState}
+		work(lane)
+		lane.Flush()
+		lane.markIdle(side)
 	})
 }
 
@@ -156,7 +156,7 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 		for _, who := range p.last.Correction.Confirmers {
 			if !slices.ContainsFunc(asked, who.Holder.IsSame) {
 				asked = append(asked, who.Holder)
-				work = append(work, func(k Case) { k.askToConfirm(p, who) })
+				work = append(work, func(c Case) { c.askToConfirm(p, who) })
 			}
 		}
 		if len(work) == 0 {
@@ -187,10 +187,10 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
 	var own []*Clock
 	for _, t := range c.liveTasks() {
-		if k := t.round.clock; k != nil && t.holder.IsHeldBy(p.By) && c.UsesNewPath(gate.ProposerGainsNoTime) {
-			isMissed := func(a procedure.Alarm) bool { return a.At.Before(k.deadline.Due) && a.At.Before(c.now(c.ctx)) }
-			k.alarms = slices.DeleteFunc(slices.Clone(k.alarms), isMissed)
-			own = append(own, k)
+		if clock := t.round.clock; clock != nil && t.holder.IsHeldBy(p.By) && c.UsesNewPath(gate.ProposerGainsNoTime) {
+			isMissed := func(a procedure.Alarm) bool { return a.At.Before(clock.deadline.Due) && a.At.Before(c.now(c.ctx)) }
+			clock.alarms = slices.DeleteFunc(slices.Clone(clock.alarms), isMissed)
+			own = append(own, clock)
 		}
 	}
 	c.postponeAlarmsSince(*p.heldSince, own...)
@@ -201,10 +201,10 @@ func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
 func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 	var first *Round
 	for _, t := range c.liveTasks() {
-		r, k := t.round, t.round.clock
+		r, clock := t.round, t.round.clock
 		waits := (p.IsHolding(r.stage) || p.HasAnswerTo(t.id)) && !r.stage.MayBeOptional()
-		hasDueDay := k != nil && !k.IsPaused() && !k.deadline.Open
-		if waits && hasDueDay && (first == nil || k.deadline.Due.Before(first.clock.deadline.Due)) {
+		hasDueDay := clock != nil && !clock.IsPaused() && !clock.deadline.Open
+		if waits && hasDueDay && (first == nil || clock.deadline.Due.Before(first.clock.deadline.Due)) {
 			first = r
 		}
 	}

@@ -21,16 +21,16 @@ func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	dispatch, sign := dispatching()
 	dispatch.Within = &procedure.Span{Figure: "hearing", Unit: calendar.Hour}
 	whole := c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
-	c.Deadlines().Watch(whole, func(k caserun.Case) {
-		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
-		k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
+	c.Deadlines().Watch(whole, func(c caserun.Case) {
+		c.CopyTo("逾期未办结，请督办", supervisionSeat, "")
+		c.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
 	})
 	var handler procedure.Holder
 	c.Together(
-		func(k caserun.Case) {
-			k.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))
+		func(c caserun.Case) {
+			c.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))
 		},
-		func(k caserun.Case) { k.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
+		func(c caserun.Case) { c.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)
 	c.StopClock(whole)
 	return c.Close(procedure.Completed, handler.UnitName+"已办理")

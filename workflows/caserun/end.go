@@ -18,10 +18,10 @@ func (c Execution) Expire() { c.expired = true }
 func (c Case) End(o procedure.Outcome, by procedure.Actor) { c.setOutcome(o, by, "") }
 
 // SetHandler registers what the case does when it ends early, before its abort notice. nil removes it.
-func (c EarlyEnd) SetHandler(last func(k Case, o procedure.Outcome)) { c.onEarlyEnd = last }
+func (c EarlyEnd) SetHandler(last func(c Case, o procedure.Outcome)) { c.onEarlyEnd = last }
 
 // SetNotice sets the notice that is published if the case ends early. nil removes it.
-func (c EarlyEnd) SetNotice(n *procedure.Posted) { c.abortNotice = n }
+func (c EarlyEnd) SetNotice(notice *procedure.Posted) { c.abortNotice = notice }
 
 // Notice returns the notice that EarlyEnd.SetNotice has set, or nil.
 func (c EarlyEnd) Notice() *procedure.Posted { return c.abortNotice }
@@ -30,11 +30,11 @@ func (c EarlyEnd) Notice() *procedure.Posted { return c.abortNotice }
 func (c EarlyEnd) SetWithdrawalResult(result string) { c.withdrawal = result }
 
 // setOutcome ends the case, so that every verb does nothing from here on. The first outcome wins.
-func (f *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
-	if f.outcome == nil {
-		f.outcome = &o
-		f.endedBy = by
-		f.endCommand = command
+func (state *caseState) setOutcome(o procedure.Outcome, by procedure.Actor, command string) {
+	if state.outcome == nil {
+		state.outcome = &o
+		state.endedBy = by
+		state.endCommand = command
 	}
 }
 
@@ -73,22 +73,22 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	if p := c.correction.pending; p != nil && !p.withdrawn {
 		c.emit(ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
 	}
-	for _, k := range c.clocks {
-		c.stopClock(ctx, k)
+	for _, clock := range c.clocks {
+		c.stopClock(ctx, clock)
 	}
 	if early {
 		c.flush(ctx)
-		k := Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}
-		k.EarlyEnd().CleanUp(c.cleanup, c.outcome.Result)
+		lane := Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}
+		lane.EarlyEnd().CleanUp(c.cleanup, c.outcome.Result)
 		if c.onEarlyEnd != nil {
-			c.onEarlyEnd(k, *c.outcome)
+			c.onEarlyEnd(lane, *c.outcome)
 		}
 		hasRunningChange := c.runningConsequences > 0 && !c.lane.isAmendment // it has yet to record the end of its waits
-		if hasRunningChange && k.UsesNewPath(gate.EarlyEndAwaitsChanges) {
+		if hasRunningChange && lane.UsesNewPath(gate.EarlyEndAwaitsChanges) {
 			c.Fail(workflow.Await(ctx, func() bool { return c.runningConsequences == 0 }))
 		}
-		if c.abortNotice != nil && k.UsesNewPath(gate.EarlyEndIsAnnounced) {
-			k.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
+		if c.abortNotice != nil && lane.UsesNewPath(gate.EarlyEndIsAnnounced) {
+			lane.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
 		}
 	}
 	c.emit(ctx, procedure.CaseClosed, c.endedBy, c.endCommand, procedure.Closed{Outcome: *c.outcome})

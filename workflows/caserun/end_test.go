@@ -55,10 +55,10 @@ func TestWithdraw_NotOnceSealed(t *testing.T) {
 	c.Order("2026-09-07 10:00", wt.Withdrawing(wt.Clerk), "case.sealed")
 	c.Say("2026-09-07 11:00", "a", wt.Office, procedure.Agree, "")
 
-	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.MakeIrrevocable()
-		k.Decide(wt.StageA)
-		return k.Close(procedure.Completed, "办成")
+	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.MakeIrrevocable()
+		c.Decide(wt.StageA)
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, procedure.Completed, o.State)
@@ -92,11 +92,11 @@ func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.At("2026-09-08 10:00", c.CancelWorkflow)
 
-	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Together(func(k caserun.Case) { k.Decide(stageB) }, func(k caserun.Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(wt.At("2026-12-01 00:00"))}, caserun.Never)
+	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Together(func(c caserun.Case) { c.Decide(stageB) }, func(c caserun.Case) {
+			c.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(wt.At("2026-12-01 00:00"))}, caserun.Never)
 		})
-		return k.Close(procedure.Completed, "办成")
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, procedure.Terminated, o.State)

@@ -15,11 +15,11 @@ func (c Case) learnOfGone(gone procedure.Gone, command string) {
 	}
 	stage.Segment = cmp.Or(c.segment, stage.Segment) // the case stays where it is on the stage bar
 	c.opening[stage.Name] = true
-	c.runDetached(func(k Case) {
+	c.runDetached(func(lane Case) {
 		var by procedure.Actor
 		onCommand := func(a *askOptions) { a.command = command }
-		if k.Decide(stage, exactly(stage), About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
-			k.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
+		if lane.Decide(stage, exactly(stage), About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
+			lane.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
 		}
 		c.opening[stage.Name] = false // later news asks again
 	})

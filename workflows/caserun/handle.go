@@ -99,25 +99,25 @@ func (c Case) awaitTurn() {
 }
 
 // storeReceipt completes and stores the receipt of an applied command, for deduplication.
-func (f *caseState) storeReceipt(r procedure.Receipt) procedure.Receipt {
-	r.Seq = f.seq
-	f.seen[r.Command] = r
-	f.sent = append(f.sent, r.Command)
+func (state *caseState) storeReceipt(r procedure.Receipt) procedure.Receipt {
+	r.Seq = state.seq
+	state.seen[r.Command] = r
+	state.sent = append(state.sent, r.Command)
 	return r
 }
 
 // buildReply returns a command's reply with the pending events, and marks those as handed to the sender, who must record them.
-func (f *caseState) buildReply(r procedure.Receipt) procedure.Reply {
-	f.safe = f.seq
-	return procedure.Reply{Receipt: r, Events: slices.Clone(f.pending)}
+func (state *caseState) buildReply(r procedure.Receipt) procedure.Reply {
+	state.safe = state.seq
+	return procedure.Reply{Receipt: r, Events: slices.Clone(state.pending)}
 }
 
 // isIdle reports whether the case has finished reacting to its inputs.
-func (f *caseState) isIdle() bool {
-	if f.outcome != nil || f.err != nil {
-		return f.finished || f.err != nil
+func (state *caseState) isIdle() bool {
+	if state.outcome != nil || state.err != nil {
+		return state.finished || state.err != nil
 	}
-	return f.busyLanes == 0 && !(f.everOpened && f.isAnyLaneWaking(func(*Lane) bool { return true })) // an amendment wakes other lanes, and they close it
+	return state.busyLanes == 0 && !(state.everOpened && state.isAnyLaneWaking(func(*Lane) bool { return true })) // an amendment wakes other lanes, and they close it
 }
 
 // checkCommand returns why a command is not allowed now, or nil. The console's buttons use the same rules: procedure.Snapshot.
@@ -179,10 +179,10 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	case procedure.ActCopy:
 		c.sendCopyTo(c.ctx, *cmd.Target, "抄送", cmd.Actor, cmd.ID)
 	case procedure.ActPause:
-		for _, k := range c.clocks {
-			if k.IsPausable() {
-				c.pauseClock(c.ctx, k, cmd.Ground, cmd.Actor.Title(), cmd.Actor, cmd.ID)
-				k.ordered = true
+		for _, clock := range c.clocks {
+			if clock.IsPausable() {
+				c.pauseClock(c.ctx, clock, cmd.Ground, cmd.Actor.Title(), cmd.Actor, cmd.ID)
+				clock.ordered = true
 			}
 		}
 	case procedure.ActResume:
@@ -223,11 +223,11 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 // resumeOrderedPauses applies ActResume: it resumes the clocks that an official has paused, unless the procedure also holds them.
 func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 	resumed := false
-	for _, k := range c.clocks {
-		if !k.ordered || k.held || k.stopped {
+	for _, clock := range c.clocks {
+		if !clock.ordered || clock.held || clock.stopped {
 			continue
 		}
-		ok, err := c.resumeClock(c.ctx, k, cmd.Actor, cmd.ID)
+		ok, err := c.resumeClock(c.ctx, clock, cmd.Actor, cmd.ID)
 		if err != nil {
 			return err
 		}

@@ -53,9 +53,9 @@ func (c Case) applySuspension(cmd procedure.Command) {
 
 // postponeAlarmsSince postpones the alarms of all clocks by the time in which they have run, since a moment, while nobody could act.
 func (c Case) postponeAlarmsSince(since time.Time, except ...*Clock) {
-	for _, k := range c.clocks {
-		if !slices.Contains(except, k) {
-			k.postponeAlarms(c.now(c.ctx).Sub(laterOf(since, k.deadline.Anchor)))
+	for _, clock := range c.clocks {
+		if !slices.Contains(except, clock) {
+			clock.postponeAlarms(c.now(c.ctx).Sub(laterOf(since, clock.deadline.Anchor)))
 		}
 	}
 }
@@ -88,12 +88,12 @@ func (c Case) cancelParallelRounds(back *Round) {
 
 // extendTask recomputes a task's clock with more days. It checks the command again, since the task may be answered meanwhile.
 func (c Case) extendTask(t *task, cmd procedure.Command) error {
-	k := t.round.clock
-	rule := k.deadline.Rule
+	clock := t.round.clock
+	rule := clock.deadline.Rule
 	rule.Period.N += cmd.Days
-	r := k.reminds
-	r.Reckon = &activities.DeadlineInput{Anchor: k.deadline.Anchor, Rule: rule, Pauses: slices.Clone(k.pauses)}
-	p, err := c.runPlanActivity(c.ctx, r, k.title+"：延期")
+	r := clock.reminds
+	r.Reckon = &activities.DeadlineInput{Anchor: clock.deadline.Anchor, Rule: rule, Pauses: slices.Clone(clock.pauses)}
+	p, err := c.runPlanActivity(c.ctx, r, clock.title+"：延期")
 	if err != nil {
 		return err
 	}
@@ -103,11 +103,11 @@ func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	if err := c.checkExtension(t.round, *p.Deadline); err != nil {
 		return err
 	}
-	k.extended = true
-	c.applyDeadline(k, p, cmd.Actor, cmd.ID)
-	c.markBusy(t.round.lane)                                                // the round waits for other alarms now
-	if k.partOf != nil && k.partOf.limited == nil && !k.partOf.IsPaused() { // the later stage keeps its days
-		c.Deadlines().Extend(k.partOf.name, calendar.Workdays(cmd.Days))
+	clock.extended = true
+	c.applyDeadline(clock, p, cmd.Actor, cmd.ID)
+	c.markBusy(t.round.lane)                                                            // the round waits for other alarms now
+	if clock.partOf != nil && clock.partOf.limited == nil && !clock.partOf.IsPaused() { // the later stage keeps its days
+		c.Deadlines().Extend(clock.partOf.name, calendar.Workdays(cmd.Days))
 	}
 	return nil
 }

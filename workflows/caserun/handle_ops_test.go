@@ -119,9 +119,9 @@ func TestSendBack_EndsWhatRunsBesideIt(t *testing.T) {
 	c.On("2026-09-07 11:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: wt.Operator, ReturnTo: "a", Mode: procedure.Straight}, "")
 	c.Say("2026-09-08 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Order("2026-09-08 12:00", wt.Withdrawing(wt.Clerk), "")
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Chain(caserun.One(wt.StageA), caserun.Side(stageC, beside))
-		return k.Close(procedure.Completed, "办成")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Chain(caserun.One(wt.StageA), caserun.Side(stageC, beside))
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	entered := map[string]int{}

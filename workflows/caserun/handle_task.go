@@ -105,9 +105,9 @@ func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 // any. A missed deadline stays with the former holder, and the new holder of an overdue task gets a deadline of their own.
 func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
 	late := c.noteMissedDeadline(c.ctx, t)
-	if k := t.round.clock; k != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
-		_, late = k.missed[to]
-		delete(k.missed, to)
+	if clock := t.round.clock; clock != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
+		_, late = clock.missed[to]
+		delete(clock.missed, to)
 	}
 	if late && cmd.Actor.User != "" && t.holder.IsHeldBy(cmd.Actor) {
 		t.round.clock.notePassedOn(cmd.Actor.User, t.holder)

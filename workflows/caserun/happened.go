@@ -25,7 +25,7 @@ func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
 	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID,
 		procedure.Proposal{CorrectedFields: fields, Task: t.id, Happened: cmd.Happened})
 	c.correction.pending = p
-	c.runDetached(func(k Case) { k.settleCorrection(p) })
+	c.runDetached(func(c Case) { c.settleCorrection(p) })
 }
 
 // renewFacts replaces the facts of the answer that p holds back, if it has any. p may be nil.
@@ -70,8 +70,8 @@ func (c Case) followCorrectedDay(day procedure.CorrectedDay) {
 		is = now
 	}
 	for _, t := range c.liveTasks() {
-		if k := t.round.clock; k != nil && !k.fixed && k.deadline.Anchor.Equal(was) && day.Concerns(t.round.set) {
-			c.Deadlines().RedateFrom(k, "更正", is, k.deadline.Rule)
+		if clock := t.round.clock; clock != nil && !clock.fixed && clock.deadline.Anchor.Equal(was) && day.Concerns(t.round.set) {
+			c.Deadlines().RedateFrom(clock, "更正", is, clock.deadline.Rule)
 		}
 	}
 }

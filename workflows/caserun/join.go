@@ -25,7 +25,7 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 	c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Into: lead})
 	var paused []string
 	for _, name := range clocks {
-		if k := c.RunningClock(name); k != nil && !k.held {
+		if clock := c.RunningClock(name); clock != nil && !clock.held {
 			c.Deadlines().Pause(name, "并案办理", "")
 			paused = append(paused, name)
 		}
@@ -75,10 +75,10 @@ func (c Control) ReceiveJoins() {
 	}
 	c.joinNews = openInbox(c.ctx, procedure.JoinSignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		k := c.inCoroutine(ctx, &Lane{})
+		lane := c.inCoroutine(ctx, &Lane{})
 		for workflow.Await(ctx, func() bool { return c.joinNews.Len() > 0 && !c.IsOver() }) == nil {
-			k.applyJoinSignals()
-			k.Flush()
+			lane.applyJoinSignals()
+			lane.Flush()
 		}
 	})
 }

@@ -49,11 +49,11 @@ func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *jour
 }
 
 // journal returns the case's journal. It is nil in a run that an earlier release began, and in a forecast.
-func (f *caseState) journal() *journal {
-	if f.player == nil {
+func (state *caseState) journal() *journal {
+	if state.player == nil {
 		return nil
 	}
-	return f.player.journal
+	return state.player.journal
 }
 
 // replay applies a move (one input of the case) of an earlier run again, taking the code paths that the move recorded.

@@ -51,9 +51,9 @@ func (l *Lane) rejoin(children []*Lane) {
 }
 
 // newDetachedLane returns a new lane without a parent, for work beside the case's main flow, such as an amendment or a Watch.
-func (f *caseState) newDetachedLane() *Lane {
-	f.detachedLanes++
-	return &Lane{name: strconv.Itoa(1 + f.detachedLanes)}
+func (state *caseState) newDetachedLane() *Lane {
+	state.detachedLanes++
+	return &Lane{name: strconv.Itoa(1 + state.detachedLanes)}
 }
 
 // chainOwner returns the nearest of l and its ancestors that runs a chain of stages (Case.Chain), or l if none does.
@@ -82,22 +82,22 @@ func (l *Lane) isSelfOrDescendantOf(top *Lane) bool {
 }
 
 // openTasksOn returns the open and blocked tasks of a lane and its descendants.
-func (f *caseState) openTasksOn(l *Lane) []*task {
-	return slices.DeleteFunc(f.liveTasks(), func(t *task) bool { return !t.round.lane.isSelfOrDescendantOf(l) })
+func (state *caseState) openTasksOn(l *Lane) []*task {
+	return slices.DeleteFunc(state.liveTasks(), func(t *task) bool { return !t.round.lane.isSelfOrDescendantOf(l) })
 }
 
 // markBusy marks a lane as having work to do. A command's reply waits until no lane is busy.
-func (f *caseState) markBusy(l *Lane) {
+func (state *caseState) markBusy(l *Lane) {
 	if !l.busy {
 		l.busy = true
-		f.busyLanes++
+		state.busyLanes++
 	}
 }
 
-func (f *caseState) markIdle(l *Lane) {
+func (state *caseState) markIdle(l *Lane) {
 	if l.busy {
 		l.busy = false
-		f.busyLanes--
+		state.busyLanes--
 	}
 }
 

@@ -38,13 +38,13 @@ func lanesOf(c *wt.Harness) (left, right string) {
 }
 
 // sideBySide runs two chains at once.
-func sideBySide(k caserun.Case) (procedure.Outcome, error) {
+func sideBySide(c caserun.Case) (procedure.Outcome, error) {
 	var left, right procedure.Answer
-	k.Together(
-		func(k caserun.Case) { left = k.Chain(caserun.One(leftFirst), caserun.One(leftLast)) },
-		func(k caserun.Case) { right = k.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
+	c.Together(
+		func(c caserun.Case) { left = c.Chain(caserun.One(leftFirst), caserun.One(leftLast)) },
+		func(c caserun.Case) { right = c.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)
-	return k.Close(procedure.Completed, string(left+"、"+right))
+	return c.Close(procedure.Completed, string(left+"、"+right))
 }
 
 func TestSideBySide_EachReturnsWithinItsOwn(t *testing.T) {
@@ -122,13 +122,13 @@ func TestSideBySide_AChainWithinAStep(t *testing.T) {
 	c.Say("2026-09-07 17:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 18:00", "c", wt.Meeting, procedure.Agree, "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		within := caserun.One(stageC).Before(func(k caserun.Case, _ bool) {
-			if k.Rounds(stageC) == 0 {
-				k.Chain(caserun.One(rightFirst), caserun.One(rightLast))
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		within := caserun.One(stageC).Before(func(c caserun.Case, _ bool) {
+			if c.Rounds(stageC) == 0 {
+				c.Chain(caserun.One(rightFirst), caserun.One(rightLast))
 			}
 		})
-		return k.Close(procedure.Completed, string(k.Chain(caserun.One(wt.StageA), within)))
+		return c.Close(procedure.Completed, string(c.Chain(caserun.One(wt.StageA), within)))
 	})
 
 	require.Equal(t, "a1 d1 e1 d2 e2 c1 a2 c2", c.Path())
@@ -138,12 +138,12 @@ func TestSideBySide_AChainWithinAStep(t *testing.T) {
 func TestSideBySide_EachSeriesHasItsOwnClockNameExceptInEarlierCases(t *testing.T) {
 	t.Parallel()
 	asking := func(series string) func(caserun.Case) {
-		return func(k caserun.Case) { k.Decide(wt.StageA, caserun.InSeries(series)) }
+		return func(c caserun.Case) { c.Decide(wt.StageA, caserun.InSeries(series)) }
 	}
 	trial := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		k := caserun.NewCase(ctx, procedure.Procedure{Kind: f.Kind}, f, caserun.Facts{Title: "试办"})
-		k.Together(asking("0101"), asking("0102"))
-		return k.Close(procedure.Completed, "办成")
+		c := caserun.NewCase(ctx, procedure.Procedure{Kind: f.Kind}, f, caserun.Facts{Title: "试办"})
+		c.Together(asking("0101"), asking("0102"))
+		return c.Close(procedure.Completed, "办成")
 	}
 	for version, want := range map[workflow.Version]int{workflow.DefaultVersion: 1, 1: 2} {
 		c := wt.New(t, wt.Monday)
@@ -162,11 +162,11 @@ func TestSideBySide_EachSeriesHasItsOwnClockNameExceptInEarlierCases(t *testing.
 func TestSideBySide_AStageIsNotEnteredIfTheCaseEndsWhileItsHoldersAreLookedUp(t *testing.T) {
 	c := wt.NewParallel(t)
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Together(
-			func(k caserun.Case) { k.Decide(wt.StageA) },
-			func(k caserun.Case) { k.End(procedure.Outcome{State: procedure.Terminated}, wt.Ops) })
-		return k.Close(procedure.Completed, "办成")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Together(
+			func(c caserun.Case) { c.Decide(wt.StageA) },
+			func(c caserun.Case) { c.End(procedure.Outcome{State: procedure.Terminated}, wt.Ops) })
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Empty(t, c.Path())

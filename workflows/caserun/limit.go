@@ -20,54 +20,54 @@ type limitation struct {
 	basis procedure.Basis
 }
 
-// SetLimit makes k the case's limit, also for the tasks that are open already.
-func (c Deadlines) SetLimit(k *Clock) {
-	c.limit = k
+// SetLimit makes clock the case's limit, also for the tasks that are open already.
+func (c Deadlines) SetLimit(clock *Clock) {
+	c.limit = clock
 	c.limitOpenRounds()
 }
 
 // LiftLimit stops the limit's clock, and gives the clocks that it has shortened their own periods again.
 func (c Deadlines) LiftLimit() {
 	c.StopClock(c.limit)
-	for _, k := range slices.Clone(c.clocks) {
-		was := k.limited
-		if was == nil || k.stopped || !was.by.stopped {
+	for _, clock := range slices.Clone(c.clocks) {
+		was := clock.limited
+		if was == nil || clock.stopped || !was.by.stopped {
 			continue
 		}
-		k.limited = nil
-		k.version++
+		clock.limited = nil
+		clock.version++
 		if was.own != nil && was.own.Rule.Period.N > 0 {
-			k.basis = was.basis
-			c.RedateFrom(k, "更正", was.own.Anchor, was.own.Rule)
+			clock.basis = was.basis
+			c.RedateFrom(clock, "更正", was.own.Anchor, was.own.Rule)
 		}
 	}
 }
 
-// KeepWithinLimit moves the deadline of k to the limit if it is later. k may be nil.
-func (c Deadlines) KeepWithinLimit(k *Clock) {
-	if k == nil || k.stopped || k.IsPaused() {
+// KeepWithinLimit moves the deadline of clock to the limit if it is later. clock may be nil.
+func (c Deadlines) KeepWithinLimit(clock *Clock) {
+	if clock == nil || clock.stopped || clock.IsPaused() {
 		return
 	}
-	if k.limited == nil {
-		k.limited = c.findLimitation(new(k.deadline), k.basis)
+	if clock.limited == nil {
+		clock.limited = c.findLimitation(new(clock.deadline), clock.basis)
 	}
-	if k.limited == nil || !c.isAfterLimit(k.deadline) {
+	if clock.limited == nil || !c.isAfterLimit(clock.deadline) {
 		return
 	}
-	p, runs := c.planDeadline(k, "提前", c.limit.countedFrom(c.limit.deadline.Anchor, c.limit.deadline.Rule))
-	if runs && c.isAfterLimit(k.deadline) { // another lane may have moved it meanwhile
-		k.basis = c.limit.basis
-		k.pauses = slices.Clone(c.limit.pauses)
-		c.applyDeadline(k, p, procedure.SystemEngine, "")
+	p, runs := c.planDeadline(clock, "提前", c.limit.countedFrom(c.limit.deadline.Anchor, c.limit.deadline.Rule))
+	if runs && c.isAfterLimit(clock.deadline) { // another lane may have moved it meanwhile
+		clock.basis = c.limit.basis
+		clock.pauses = slices.Clone(c.limit.pauses)
+		c.applyDeadline(clock, p, procedure.SystemEngine, "")
 	}
 }
 
-func (f *caseState) hasRunningLimit() bool {
-	return f.limit != nil && !f.limit.stopped && !f.limit.IsPaused()
+func (state *caseState) hasRunningLimit() bool {
+	return state.limit != nil && !state.limit.stopped && !state.limit.IsPaused()
 }
 
-func (f *caseState) isAfterLimit(d calendar.Deadline) bool {
-	return f.hasRunningLimit() && d.Due.After(f.limit.deadline.Due)
+func (state *caseState) isAfterLimit(d calendar.Deadline) bool {
+	return state.hasRunningLimit() && d.Due.After(state.limit.deadline.Due)
 }
 
 // findLimitation returns the limitation of a period that does not end before the limit, or else nil. own is nil for no period.

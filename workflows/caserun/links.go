@@ -150,11 +150,11 @@ func (c Links) AwaitOutcome(child *procedure.Child) procedure.Outcome {
 }
 
 // recordChildOutcome records a child's outcome once, and notifies the siblings that follow it.
-func (f *caseState) recordChildOutcome(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
+func (state *caseState) recordChildOutcome(ctx workflow.Context, child *procedure.Child, o procedure.Outcome) {
 	if child.Outcome == nil {
 		child.Outcome = &o
-		f.emit(ctx, procedure.ChildEnded, procedure.SystemEngine, "", child)
-		for _, next := range f.children {
+		state.emit(ctx, procedure.ChildEnded, procedure.SystemEngine, "", child)
+		for _, next := range state.children {
 			if next.After == child.Key && next.Outcome == nil {
 				notifyNextSibling(ctx, child, next)
 			}
@@ -163,8 +163,8 @@ func (f *caseState) recordChildOutcome(ctx workflow.Context, child *procedure.Ch
 }
 
 // FindChild returns the child that was opened under a key, or nil.
-func (f *caseState) FindChild(key string) *procedure.Child {
-	for _, child := range f.children {
+func (state *caseState) FindChild(key string) *procedure.Child {
+	for _, child := range state.children {
 		if child.Key == key {
 			return child
 		}
@@ -184,16 +184,16 @@ func (c Links) Listen() {
 	}
 	c.news = openInbox(c.ctx, procedure.FamilySignal)
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
-		k := Case{ctx: ctx, lane: &Lane{}, caseState: c.caseState}
+		lane := Case{ctx: ctx, lane: &Lane{}, caseState: c.caseState}
 		// Blocking in Receive would take a signal that is then lost if the case continues as new.
-		for workflow.Await(ctx, k.hasFamilySignals) == nil {
-			k.applyFamilySignals()
-			k.flush(ctx)
+		for workflow.Await(ctx, lane.hasFamilySignals) == nil {
+			lane.applyFamilySignals()
+			lane.flush(ctx)
 		}
 	})
 }
 
-func (f *caseState) hasFamilySignals() bool { return f.news != nil && f.news.Len() > 0 }
+func (state *caseState) hasFamilySignals() bool { return state.news != nil && state.news.Len() > 0 }
 
 // applyFamilySignals applies the pending signals of linked cases. A case that is over discards them.
 func (c Case) applyFamilySignals() {

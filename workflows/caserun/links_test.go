@@ -157,11 +157,11 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 		if sealed {
 			c.Say("2026-09-08 11:00", "a", wt.Meeting, procedure.Agree, "")
 		}
-		o := c.TrialOf(child(), func(k caserun.Case) (procedure.Outcome, error) {
+		o := c.TrialOf(child(), func(c caserun.Case) (procedure.Outcome, error) {
 			if sealed {
-				k.MakeIrrevocable()
+				c.MakeIrrevocable()
 			}
-			return wt.Deciding(wt.TrialStage("a", meetingSeat, procedure.Single))(k)
+			return wt.Deciding(wt.TrialStage("a", meetingSeat, procedure.Single))(c)
 		})
 		if sealed {
 			require.Equal(t, procedure.Completed, o.State)

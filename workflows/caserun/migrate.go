@@ -43,10 +43,10 @@ func (c Case) migrate(cmd procedure.Command) error {
 func (c Control) Position() flow.Position {
 	p := flow.Position{Version: c.filing.Version, Now: c.now(c.ctx), Filer: c.filing.Initiator.Role, State: c.state,
 		Suspended: c.suspended != nil, Joined: c.isJoined(), Changing: c.isAmending()}
-	for _, k := range c.clocks {
-		if !k.stopped {
-			p.Clocks = append(p.Clocks, flow.RunningClock{Name: k.name, Deadline: k.deadline, Held: k.held})
-			p.Paused = p.Paused || k.ordered
+	for _, clock := range c.clocks {
+		if !clock.stopped {
+			p.Clocks = append(p.Clocks, flow.RunningClock{Name: clock.name, Deadline: clock.deadline, Held: clock.held})
+			p.Paused = p.Paused || clock.ordered
 		}
 	}
 	return p
@@ -102,12 +102,12 @@ func (r *Round) Renew(stage procedure.Stage, back []string, led *Round) (tasks [
 	return tasks
 }
 
-// ChangeClock calls change, and wakes the rounds on the clock k if its dates have changed: they wait for other alarms then.
-func (c Control) ChangeClock(k *Clock, change func()) {
-	version := k.version
+// ChangeClock calls change, and wakes the rounds on the clock if its dates have changed: they wait for other alarms then.
+func (c Control) ChangeClock(clock *Clock, change func()) {
+	version := clock.version
 	change()
 	for _, t := range c.liveTasks() {
-		if t.round.clock == k && k.version != version {
+		if t.round.clock == clock && clock.version != version {
 			c.markBusy(t.round.lane)
 		}
 	}

@@ -5,25 +5,25 @@ import (
 	"gongzhi/procedure"
 )
 
-// Post publishes the notice n under a new id, with the current case time as its publication time.
-func (c Case) Post(n procedure.Posted) {
-	c.once(noticeKey(n.What), func() {
+// Post publishes the notice under a new id, with the current case time as its publication time.
+func (c Case) Post(notice procedure.Posted) {
+	c.once(noticeKey(notice.What), func() {
 		c.Corrections().StopCatchingUp()
 		c.hasPosted = true
-		n.Notice, n.From = c.nextNoticeID(), c.now(c.ctx)
-		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", n)
+		notice.Notice, notice.From = c.nextNoticeID(), c.now(c.ctx)
+		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", notice)
 	})
 }
 
-// Show publishes the notice n, and records span as its minimum display period (公示). It does not wait for that period.
-func (c Case) Show(n procedure.Posted, span procedure.Span, basis procedure.Basis) {
+// Show publishes the notice, and records span as its minimum display period (公示). It does not wait for that period.
+func (c Case) Show(notice procedure.Posted, span procedure.Span, basis procedure.Basis) {
 	if c.IsOver() {
 		return
 	}
 	least, err := span.Period(c.filing.Figures)
 	c.Fail(err)
-	n.Least, n.Basis = &least, basis.Under(c.filing.Sources, &span)
-	c.Post(n)
+	notice.Least, notice.Basis = &least, basis.Under(c.filing.Sources, &span)
+	c.Post(notice)
 }
 
 // AwaitDisplay starts a clock for a notice's display period (公示), and waits until its last day has ended. No pause moves that day.
@@ -31,14 +31,14 @@ func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis proce
 	c.AwaitClock(c.StartClock(clock, title, span, basis), Never)
 }
 
-// AwaitClock waits until the display clock k runs out or changed is true, and then stops the clock. It does nothing if k is nil.
-func (c Case) AwaitClock(k *Clock, changed func() bool) {
-	if k == nil {
+// AwaitClock waits until the display clock runs out or changed is true, and then stops the clock. It does nothing if clock is nil.
+func (c Case) AwaitClock(clock *Clock, changed func() bool) {
+	if clock == nil {
 		return
 	}
-	k.Fix()
-	c.Await(procedure.Waiting{What: k.name, For: k.title + "届满", Court: procedure.Time, Outside: true, Until: &k.deadline.Due, Basis: k.basis}, changed)
-	c.StopClock(k)
+	clock.Fix()
+	c.Await(procedure.Waiting{What: clock.name, For: clock.title + "届满", Court: procedure.Time, Outside: true, Until: &clock.deadline.Due, Basis: clock.basis}, changed)
+	c.StopClock(clock)
 }
 
 // LastDay returns the last day of a span that begins now as YYYY-MM-DD, or "" if the case is over. title labels the activity.

@@ -45,7 +45,7 @@ type askOptions struct {
 
 // precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer is accepted, so a refused
 // answer has no effect.
-type precondition func(k Case, stage string, a procedure.Answer) error
+type precondition func(c Case, stage string, a procedure.Answer) error
 
 // For assigns the stage to one unit.
 func For(unit string) Option { return func(a *askOptions) { a.target = unit } }

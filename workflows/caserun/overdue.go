@@ -23,8 +23,8 @@ type ownDeadline struct {
 
 // usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier releases had
 // no such deadlines.
-func (f *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
-	return f.isNew(ctx, gate.OwnDeadline.At(f.seq))
+func (state *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
+	return state.isNew(ctx, gate.OwnDeadline.At(state.seq))
 }
 
 // isLate reports whether the round's deadline has passed at now, and the task's own deadline too if it has one.
@@ -55,54 +55,54 @@ func (r *Round) isSilencePostponed(now time.Time) bool {
 
 // noteMissedDeadline is called when the holder stops working on a task. It reports whether the holder was late, and if so stores
 // that in the round's clock, so that the holder stays late if the task comes back.
-func (f *caseState) noteMissedDeadline(ctx workflow.Context, t *task) bool {
-	if t.state != taskOpen || t.unmanned || !t.isLate(f.now(ctx)) {
+func (state *caseState) noteMissedDeadline(ctx workflow.Context, t *task) bool {
+	if t.state != taskOpen || t.unmanned || !t.isLate(state.now(ctx)) {
 		return false
 	}
-	k := t.round.clock
-	if k.missed == nil {
-		k.missed = map[procedure.Holder]time.Time{}
+	clock := t.round.clock
+	if clock.missed == nil {
+		clock.missed = map[procedure.Holder]time.Time{}
 	}
-	k.missed[t.holder] = k.deadline.Due
+	clock.missed[t.holder] = clock.deadline.Due
 	if t.own != nil {
-		k.missed[t.holder] = t.own.due
-	} else if k.missedBy == nil {
-		k.missedBy = new(t.holder)
+		clock.missed[t.holder] = t.own.due
+	} else if clock.missedBy == nil {
+		clock.missedBy = new(t.holder)
 	}
 	return true
 }
 
 // notePassedOn stores that a user has passed on a late task, and the holder (post) for which the user acted.
-func (k *Clock) notePassedOn(user string, as procedure.Holder) {
-	if k.missedIn == nil {
-		k.missedIn = map[string]procedure.Holder{}
+func (clock *Clock) notePassedOn(user string, as procedure.Holder) {
+	if clock.missedIn == nil {
+		clock.missedIn = map[string]procedure.Holder{}
 	}
-	k.missedIn[user] = as
+	clock.missedIn[user] = as
 }
 
 // inheritDelay marks the named person to as late if that person has earlier passed on a task that was late in their post. A user
 // thus cannot clear a delay by having the task transferred back by name.
-func (k *Clock) inheritDelay(to procedure.Holder) {
-	if k == nil {
+func (clock *Clock) inheritDelay(to procedure.Holder) {
+	if clock == nil {
 		return
 	}
-	if as, passed := k.missedIn[to.User]; passed {
-		if due, late := k.missed[as]; late {
-			k.missed[to] = due
+	if as, passed := clock.missedIn[to.User]; passed {
+		if due, late := clock.missed[as]; late {
+			clock.missed[to] = due
 		}
 	}
 }
 
 // startHolderDeadline clears t.unmanned. If the stage is overdue and must be answered, it sets and returns the task's own deadline: the
 // end of today, or the deadline that this holder has already missed. It returns nil if the stage's deadline still applies.
-func (f *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
-	now := f.now(ctx)
+func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
+	now := state.now(ctx)
 	t.unmanned = false
 	if !t.round.isOverdue(now) || t.round.stage.Silence != procedure.Duty {
 		return nil
 	}
 	due, wasLate := t.round.clock.missed[t.holder]
-	if t.own == nil && ((wasLate && due.Equal(t.round.clock.deadline.Due)) || !f.usesOwnDeadlines(ctx)) {
+	if t.own == nil && ((wasLate && due.Equal(t.round.clock.deadline.Due)) || !state.usesOwnDeadlines(ctx)) {
 		return nil
 	}
 	t.own = &ownDeadline{due: due}
@@ -123,22 +123,22 @@ func (c Case) resumeTask(t *task) {
 
 // ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
 func (t *task) ownDeadlinePayload() *procedure.Redated {
-	k := t.round.clock
+	clock := t.round.clock
 	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
-		Overdue: &procedure.Overdue{Due: k.deadline.Due, Day: k.deadline.Day.String(), By: k.missedBy}}
+		Overdue: &procedure.Overdue{Due: clock.deadline.Due, Day: clock.deadline.Day.String(), By: clock.missedBy}}
 }
 
 // refreshTaskDeadline updates and returns a task's deadline after the dates of its clock have changed.
-func (f *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure.Redated {
+func (state *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure.Redated {
 	p := procedure.Redated{Task: t.id}
 	p.Due, p.Day, _ = t.round.clock.due()
 	switch {
-	case !t.round.isOverdue(f.now(ctx)):
+	case !t.round.isOverdue(state.now(ctx)):
 		t.own = nil
 		t.round.clock.missed = nil
 		t.round.clock.missedBy = nil
 	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause does not use up the holder's time
-		return *f.startHolderDeadline(ctx, t)
+		return *state.startHolderDeadline(ctx, t)
 	case t.own != nil:
 		return *t.ownDeadlinePayload()
 	}

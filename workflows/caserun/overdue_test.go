@@ -80,13 +80,13 @@ func TestOnlyAHolderWhoCouldHaveAnsweredMissesADeadline(t *testing.T) {
 
 func TestWhoPassedOnALateTaskStaysLateWhenItComesBackByName(t *testing.T) {
 	t.Parallel()
-	k := &Clock{missed: map[procedure.Holder]time.Time{postOf("late"): november(3, 0)}}
-	k.notePassedOn("sun", postOf("late"))
-	k.notePassedOn("li", postOf("punctual"))
+	clock := &Clock{missed: map[procedure.Holder]time.Time{postOf("late"): november(3, 0)}}
+	clock.notePassedOn("sun", postOf("late"))
+	clock.notePassedOn("li", postOf("punctual"))
 	for _, user := range []string{"sun", "li", "wang"} {
-		k.inheritDelay(procedure.Holder{User: user})
+		clock.inheritDelay(procedure.Holder{User: user})
 	}
-	require.Equal(t, map[procedure.Holder]time.Time{postOf("late"): november(3, 0), {User: "sun"}: november(3, 0)}, k.missed)
+	require.Equal(t, map[procedure.Holder]time.Time{postOf("late"): november(3, 0), {User: "sun"}: november(3, 0)}, clock.missed)
 	require.NotPanics(t, func() { (*Clock)(nil).inheritDelay(procedure.Holder{User: "sun"}) }, "a stage without a deadline")
 }
 

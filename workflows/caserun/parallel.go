@@ -20,10 +20,10 @@ func (c Case) Together(work ...func(Case)) {
 func (c Case) runLanes(lanes []*Lane, work []func(Case)) {
 	left := len(work)
 	for i, piece := range work {
-		c.startLane(lanes[i], func(k Case) {
-			piece(k)
-			k.flush(k.ctx) // what the piece did last is durable before the case becomes idle
-			k.lane.endedOn = k.Today()
+		c.startLane(lanes[i], func(lane Case) {
+			piece(lane)
+			lane.flush(lane.ctx) // what the piece did last is durable before the case becomes idle
+			lane.lane.endedOn = lane.Today()
 			left--
 			if left == 0 {
 				c.markBusy(c.lane)

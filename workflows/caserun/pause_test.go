@@ -77,9 +77,9 @@ func TestPause_ADayNamedByTheMatterDoesNotMove(t *testing.T) {
 	c.Order("2026-09-07 10:00", wt.Pausing("review"), "clock.none")
 	c.Say("2026-09-07 11:00", "a", wt.Office, procedure.Agree, "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Decide(stage, caserun.DueOn(wt.Date("2026-10-26")))
-		return k.Close(procedure.Completed, "办成")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Decide(stage, caserun.DueOn(wt.Date("2026-10-26")))
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, "2026-10-26", c.OpenedAt("a", "")[0].Day)
@@ -94,17 +94,17 @@ func TestPause_WhatTheProcedurePausedAnOfficialCannotResume(t *testing.T) {
 	c.Say("2026-09-11 10:00", "b", wt.Street("XW-01"), procedure.Agree, "")
 	c.Say("2026-09-11 10:00", "b", wt.Street("XW-02"), procedure.Agree, "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
-		k.Deadlines().Pause("whole", "补正", "申请单位")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
+		c.Deadlines().Pause("whole", "补正", "申请单位")
 		plain := stageC
 		plain.Within = nil
-		k.Decide(plain)
-		k.Deadlines().Resume("whole")
+		c.Decide(plain)
+		c.Deadlines().Resume("whole")
 		plain = stageB
 		plain.Clock = "whole"
-		k.Decide(plain)
-		return k.Close(procedure.Completed, "办成")
+		c.Decide(plain)
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	resumed := c.Of(procedure.ClockResumed)
@@ -123,16 +123,16 @@ func TestPause_BothMustLetGo(t *testing.T) {
 	c.Order("2026-09-11 10:00", wt.Resuming, "")
 	c.Order("2026-09-11 11:00", wt.Withdrawing(wt.Clerk), "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 		first, second := wt.StageA, stageC
 		first.Clock, second.Within = "whole", nil
-		k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
-		k.Decide(first)
-		k.Deadlines().Pause("whole", "补正", "申请单位")
-		k.Decide(second)
-		k.Deadlines().Resume("whole")
-		k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, caserun.Never)
-		return k.Close(procedure.Completed, "办成")
+		c.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
+		c.Decide(first)
+		c.Deadlines().Pause("whole", "补正", "申请单位")
+		c.Decide(second)
+		c.Deadlines().Resume("whole")
+		c.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, caserun.Never)
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, "2026-09-11 10:00", wt.When(c.Of(procedure.ClockResumed)[0]))
@@ -141,8 +141,8 @@ func TestPause_BothMustLetGo(t *testing.T) {
 var tenDays = procedure.Span{Figure: "urgent_regularisation", Unit: calendar.Workday}
 
 func lapsing(c caserun.Case) (procedure.Outcome, error) {
-	c.Deadlines().Watch(c.StartClock("补办时限", "补办时限", tenDays, procedure.Basis{}), func(k caserun.Case) {
-		k.End(procedure.Outcome{State: procedure.Lapsed, Result: "逾期未补办，已失效"}, procedure.SystemClock)
+	c.Deadlines().Watch(c.StartClock("补办时限", "补办时限", tenDays, procedure.Basis{}), func(c caserun.Case) {
+		c.End(procedure.Outcome{State: procedure.Lapsed, Result: "逾期未补办，已失效"}, procedure.SystemClock)
 	})
 	c.Decide(wt.StageA)
 	c.StopClock(c.RunningClock("补办时限"))
@@ -231,11 +231,11 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 	jump(c, 2*time.Minute, "2026-12-01 00:00", 1)
 	c.Later(3*time.Minute, func() { require.Len(t, c.Of(procedure.StageEntered), 1); c.Send(wt.Withdrawing(wt.Clerk), c.Must) })
 
-	c.TrialOf(demo(1), func(k caserun.Case) (procedure.Outcome, error) {
-		k.Together(func(k caserun.Case) { k.Decide(wt.StageA) }, func(k caserun.Case) {
-			k.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(wt.At("2026-11-01 00:00"))}, caserun.Never)
+	c.TrialOf(demo(1), func(c caserun.Case) (procedure.Outcome, error) {
+		c.Together(func(c caserun.Case) { c.Decide(wt.StageA) }, func(c caserun.Case) {
+			c.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(wt.At("2026-11-01 00:00"))}, caserun.Never)
 		})
-		return k.Close(procedure.Completed, "办成")
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, []string{"2026-09-15 00:00 early", "2026-09-15 00:00 yellow", "2026-09-15 00:00 due", "2026-09-15 00:00 red", "2026-12-01 00:00 escalate"}, rungs(c, "a"))

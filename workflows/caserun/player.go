@@ -265,11 +265,11 @@ func (p *player) sleep(ctx workflow.Context, l *Lane, until time.Time, why strin
 
 // isNew reports whether the case takes the new code path of a change, as workflow.GetVersion would. A journalled or recovered case
 // keeps the paths that its journal or script names.
-func (f *caseState) isNew(ctx workflow.Context, id gate.ID) bool {
-	if j := f.journal(); j != nil {
+func (state *caseState) isNew(ctx workflow.Context, id gate.ID) bool {
+	if j := state.journal(); j != nil {
 		return j.isNew(ctx, id)
 	}
-	if p := f.player; p != nil {
+	if p := state.player; p != nil {
 		change := string(id)
 		if _, asked := p.old[change]; !asked && !p.live {
 			p.old[change] = p.source.IsOld(change)

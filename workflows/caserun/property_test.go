@@ -24,20 +24,20 @@ func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	b, last := stageB, stageC
 	b.Clock, last.Clock = "whole", "whole"
 	c.EarlyEnd().SetCleanup(procedure.Cleanup{Rows: []procedure.Registered{{Register: "项目清单", State: "已中止"}}})
-	c.Deadlines().Watch(c.StartClock("whole", "总期限", tenDays, procedure.Basis{}), func(k caserun.Case) {
-		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
-		k.Decide(wt.TrialStage("pressed", wt.SuperiorSeat, procedure.Single))
+	c.Deadlines().Watch(c.StartClock("whole", "总期限", tenDays, procedure.Basis{}), func(c caserun.Case) {
+		c.CopyTo("逾期未办结，请督办", supervisionSeat, "")
+		c.Decide(wt.TrialStage("pressed", wt.SuperiorSeat, procedure.Single))
 	})
 	var end procedure.Answer
 	c.Together(
-		func(k caserun.Case) {
-			end = k.Chain(caserun.One(wt.StageA), caserun.Side(hearS, hearC), caserun.One(b), caserun.One(wt.TrialStage("turn", communitySeat, procedure.InTurn)),
+		func(c caserun.Case) {
+			end = c.Chain(caserun.One(wt.StageA), caserun.Side(hearS, hearC), caserun.One(b), caserun.One(wt.TrialStage("turn", communitySeat, procedure.InTurn)),
 				caserun.One(wt.TrialStage("any", memberSeat, procedure.Any)), caserun.One(last))
 		},
-		func(k caserun.Case) {
-			k.Chain(caserun.One(wt.TrialStage("left", supervisionSeat, procedure.Single)), caserun.One(wt.TrialStage("right", wt.SuperiorSeat, procedure.Single)))
+		func(c caserun.Case) {
+			c.Chain(caserun.One(wt.TrialStage("left", supervisionSeat, procedure.Single)), caserun.One(wt.TrialStage("right", wt.SuperiorSeat, procedure.Single)))
 		},
-		func(k caserun.Case) { k.Decide(wt.TrialStage("beside", clerkSeat, procedure.Single)) },
+		func(c caserun.Case) { c.Decide(wt.TrialStage("beside", clerkSeat, procedure.Single)) },
 	)
 	return c.Close(procedure.Completed, string(end))
 }

@@ -12,16 +12,16 @@ import (
 // flush makes the pending events durable before the case waits or continues. During a command that is the sender's job: the events go
 // back in the update's reply, Temporal stores them with the update, and the sender records them before it responds. Events caused by
 // timers have no sender, so the workflow records them itself. A journalled case does not wait for that: only its later calls do.
-func (f *caseState) flush(ctx workflow.Context) {
-	f.player.noteProgress()
-	j := f.journal()
-	carried := f.carriers > 0 || (j != nil && j.senders > 0)
+func (state *caseState) flush(ctx workflow.Context) {
+	state.player.noteProgress()
+	j := state.journal()
+	carried := state.carriers > 0 || (j != nil && j.senders > 0)
 	switch {
-	case carried && len(f.pending) <= batchSize, f.safe >= f.seq:
+	case carried && len(state.pending) <= batchSize, state.safe >= state.seq:
 	case j != nil:
-		j.barrier = f.seq
+		j.barrier = state.seq
 	default:
-		f.recordEvents(ctx)
+		state.recordEvents(ctx)
 	}
 }
 
@@ -42,32 +42,32 @@ func (c Case) AwaitStoredEvents() { c.recordEvents(c.ctx) }
 // Recording is a regular activity, so Temporal has the events before the database does. A local activity would write them before the
 // workflow task that produced them is committed. After a crash that task would run again at another time, perhaps without the update
 // that caused it, and the event log would be ahead of the workflow for ever.
-func (f *caseState) recordEvents(ctx workflow.Context) {
+func (state *caseState) recordEvents(ctx workflow.Context) {
 	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
-	if j := f.journal(); j != nil { // the driver writes them, before it makes this call
-		j.barrier = f.seq
+	if j := state.journal(); j != nil { // the driver writes them, before it makes this call
+		j.barrier = state.seq
 		_ = j.makeCall(ctx, &Call{run: runNothing}, nil)
 		return
 	}
-	for want, missing := f.seq, false; f.recorded < want; {
-		if f.writing {
-			_ = workflow.Await(ctx, func() bool { return !f.writing })
+	for want, missing := state.seq, false; state.recorded < want; {
+		if state.writing {
+			_ = workflow.Await(ctx, func() bool { return !state.writing })
 			continue
 		}
-		f.writing = true
-		batch, reserve := f.nextBatch(missing)
+		state.writing = true
+		batch, reserve := state.nextBatch(missing)
 		var err error
-		if f.player.isPlaying() { // all that a script leads to is on record
-			err = f.player.makeCall(ctx, &Call{Activity: coreActivities.Record, run: runNothing}, nil)
+		if state.player.isPlaying() { // all that a script leads to is on record
+			err = state.player.makeCall(ctx, &Call{Activity: coreActivities.Record, run: runNothing}, nil)
 			missing = false
-			f.markRecorded(batch[len(batch)-1].Seq)
+			state.markRecorded(batch[len(batch)-1].Seq)
 		} else {
-			missing, err = f.writeBatch(ctx, batch, reserve)
+			missing, err = state.writeBatch(ctx, batch, reserve)
 		}
-		f.writing = false
+		state.writing = false
 		if err != nil { // it retries for ever: only a history that contradicts the code comes here
-			f.err = err
+			state.err = err
 			return
 		}
 	}
@@ -75,9 +75,9 @@ func (f *caseState) recordEvents(ctx workflow.Context) {
 
 // nextBatch returns up to batchSize pending events to write next. Unless missing says that the store lacks earlier events, it may
 // skip those that replies have handed to their senders; reserve is true if it did.
-func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bool) {
-	batch = f.pending[:min(len(f.pending), batchSize)]
-	carried := f.safe - f.recorded
+func (state *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bool) {
+	batch = state.pending[:min(len(state.pending), batchSize)]
+	carried := state.safe - state.recorded
 	if !missing && 0 < carried && carried < int64(len(batch)) { // batches end where histories have them end
 		return batch[carried:], true
 	}
@@ -85,14 +85,14 @@ func (f *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bo
 }
 
 // writeBatch stores a batch and marks it as recorded, unless the store lacks earlier events (missing). reserve: nextBatch skipped some.
-func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, reserve bool) (missing bool, err error) {
+func (state *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, reserve bool) (missing bool, err error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this
 		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, BackoffCoefficient: 2, MaximumInterval: time.Minute},
 	})
-	err = workflow.ExecuteActivity(ctx, coreActivities.Record, f.filing.Case, batch, reserve).Get(ctx, &missing) // older histories have no result
+	err = workflow.ExecuteActivity(ctx, coreActivities.Record, state.filing.Case, batch, reserve).Get(ctx, &missing) // older histories have no result
 	if err == nil && !missing {
-		f.markRecorded(batch[len(batch)-1].Seq)
+		state.markRecorded(batch[len(batch)-1].Seq)
 	}
 	return missing, err
 }
@@ -100,12 +100,12 @@ func (f *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, re
 func runNothing(workflow.Context, any) error { return nil }
 
 // markRecorded drops the pending events up to seq, which are known to be recorded.
-func (f *caseState) markRecorded(seq int64) {
-	if seq <= f.recorded || seq > f.seq {
+func (state *caseState) markRecorded(seq int64) {
+	if seq <= state.recorded || seq > state.seq {
 		return
 	}
-	f.pending = f.pending[len(f.pending)-int(f.seq-seq):]
-	f.recorded, f.safe = seq, max(f.safe, seq)
+	state.pending = state.pending[len(state.pending)-int(state.seq-seq):]
+	state.recorded, state.safe = seq, max(state.safe, seq)
 }
 
 // batchSize keeps one message, to the recorder or in a reply, far below the engine's limit of 2 MiB, however many communities are

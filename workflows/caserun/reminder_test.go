@@ -87,10 +87,10 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 	c.Say("2026-09-16 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-16 11:00", "c", wt.Meeting, procedure.Agree, "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
-		k.Chain(caserun.One(first), caserun.One(second))
-		return k.Close(procedure.Completed, "办成")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{})
+		c.Chain(caserun.One(first), caserun.One(second))
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Len(t, c.Of(procedure.ClockStarted), 1, "both stages run on one clock")
@@ -110,10 +110,10 @@ func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 			c.On("2026-09-15 08:00", "a", "", procedure.Command{Action: procedure.ActTransfer, Actor: wt.Office, Target: wt.Named(wt.Third)}, "")
 			c.On("2026-09-15 10:00", "a", "", wt.Agreeing(wt.Third), "")
 
-			c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-				k.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{}) // until the end of the 14th
-				k.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(wt.At(moment))}, caserun.Never)
-				return wt.Deciding(stage)(k)
+			c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+				c.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{}) // until the end of the 14th
+				c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(wt.At(moment))}, caserun.Never)
+				return wt.Deciding(stage)(c)
 			})
 
 			var reported []string

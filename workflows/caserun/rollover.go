@@ -28,7 +28,7 @@ func (c Case) isHistoryLong() bool {
 // only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
 func (c Execution) ShouldContinueAsNew(lanes *UnitLanes) bool {
 	long := c.isHistoryLong() || (!c.player.isPlaying() && len(c.seen) > manyCommands)
-	watched := slices.ContainsFunc(c.clocks, func(k *Clock) bool { return k.watched && !k.stopped })
+	watched := slices.ContainsFunc(c.clocks, func(clock *Clock) bool { return clock.watched && !clock.stopped })
 	busy := slices.ContainsFunc(c.liveTasks(), func(t *task) bool {
 		return !slices.ContainsFunc(lanes.All, func(r *UnitLane) bool { return r.round == t.round })
 	})
@@ -75,16 +75,16 @@ func (c Case) continueWith(next procedure.Filing) error {
 }
 
 // saveCommon returns the state that every procedure passes to its next run at continue-as-new.
-func (f *caseState) saveCommon() procedure.Resume {
+func (state *caseState) saveCommon() procedure.Resume {
 	r := procedure.Resume{
-		Seq: f.seq, Rounds: f.rounds, Seen: f.recentReceipts(), Executing: f.executing, Complaints: f.complaints, Suspended: f.suspended,
-		Published: f.published,
+		Seq: state.seq, Rounds: state.rounds, Seen: state.recentReceipts(), Executing: state.executing, Complaints: state.complaints, Suspended: state.suspended,
+		Published: state.published,
 	}
-	for _, child := range f.children {
+	for _, child := range state.children {
 		r.Children = append(r.Children, *child)
 	}
-	for _, id := range f.copyIDs {
-		if k := f.copies[id]; !k.read {
+	for _, id := range state.copyIDs {
+		if k := state.copies[id]; !k.read {
 			r.Copies = append(r.Copies, procedure.UnreadCopy{ID: id, To: k.to})
 		}
 	}
@@ -92,33 +92,33 @@ func (f *caseState) saveCommon() procedure.Resume {
 }
 
 // recentReceipts returns the receipts of the last maxRememberedCommands commands, by command id.
-func (f *caseState) recentReceipts() map[string]procedure.Receipt {
+func (state *caseState) recentReceipts() map[string]procedure.Receipt {
 	out := map[string]procedure.Receipt{}
-	for _, id := range f.sent[max(0, len(f.sent)-maxRememberedCommands):] {
-		out[id] = f.seen[id]
+	for _, id := range state.sent[max(0, len(state.sent)-maxRememberedCommands):] {
+		out[id] = state.seen[id]
 	}
 	return out
 }
 
 // restoreCommon restores the state that saveCommon returned, and marks the case as approved and executing.
-func (f *caseState) restoreCommon(r procedure.Resume) {
-	f.seq = r.Seq
-	f.recorded = r.Seq
-	f.safe = r.Seq
-	f.corrections = r.Corrections
-	f.executing, f.complaints = r.Executing, r.Complaints
-	f.state = procedure.Executing
-	f.approved = true
-	f.published = r.Published
-	f.rounds = r.Rounds
-	f.seen = r.Seen
-	f.suspended = r.Suspended
-	f.sent = workflow.DeterministicKeys(r.Seen)
-	slices.SortStableFunc(f.sent, func(a, b string) int { return cmp.Compare(r.Seen[a].Seq, r.Seen[b].Seq) })
+func (state *caseState) restoreCommon(r procedure.Resume) {
+	state.seq = r.Seq
+	state.recorded = r.Seq
+	state.safe = r.Seq
+	state.corrections = r.Corrections
+	state.executing, state.complaints = r.Executing, r.Complaints
+	state.state = procedure.Executing
+	state.approved = true
+	state.published = r.Published
+	state.rounds = r.Rounds
+	state.seen = r.Seen
+	state.suspended = r.Suspended
+	state.sent = workflow.DeterministicKeys(r.Seen)
+	slices.SortStableFunc(state.sent, func(a, b string) int { return cmp.Compare(r.Seen[a].Seq, r.Seen[b].Seq) })
 	for _, unread := range r.Copies {
-		f.addCopy(unread.ID, unread.To)
+		state.addCopy(unread.ID, unread.To)
 	}
 	for _, child := range r.Children {
-		f.children = append(f.children, &child)
+		state.children = append(state.children, &child)
 	}
 }

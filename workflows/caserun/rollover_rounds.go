@@ -130,18 +130,18 @@ func (t *task) save() savedTask {
 	return s
 }
 
-func (k *Clock) save() *savedClock {
-	if k == nil {
+func (clock *Clock) save() *savedClock {
+	if clock == nil {
 		return nil
 	}
-	s := &savedClock{Name: k.name, Title: k.title, Basis: k.basis, Deadline: k.deadline, Alarms: k.alarms, Reminds: k.reminds,
-		MissedBy: k.missedBy, MissedIn: k.missedIn, Started: k.started, Pauses: k.pauses, Movable: !k.fixed, Held: k.held,
-		Ordered: k.ordered, Stopped: k.stopped, Watched: k.watched, Expired: k.expired, Extended: k.extended}
-	holders := workflow.DeterministicKeysFunc(k.missed, func(a, b procedure.Holder) int {
+	s := &savedClock{Name: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline, Alarms: clock.alarms, Reminds: clock.reminds,
+		MissedBy: clock.missedBy, MissedIn: clock.missedIn, Started: clock.started, Pauses: clock.pauses, Movable: !clock.fixed, Held: clock.held,
+		Ordered: clock.ordered, Stopped: clock.stopped, Watched: clock.watched, Expired: clock.expired, Extended: clock.extended}
+	holders := workflow.DeterministicKeysFunc(clock.missed, func(a, b procedure.Holder) int {
 		return slices.Compare([]string{a.Unit, string(a.Role), a.User}, []string{b.Unit, string(b.Role), b.User})
 	})
 	for _, h := range holders {
-		s.Missed = append(s.Missed, missedDeadline{h, k.missed[h]})
+		s.Missed = append(s.Missed, missedDeadline{h, clock.missed[h]})
 	}
 	return s
 }
@@ -192,14 +192,14 @@ func (s savedTask) restore() *task {
 }
 
 func (s savedClock) restore() *Clock {
-	k := &Clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Started, alarms: s.Alarms,
+	clock := &Clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Started, alarms: s.Alarms,
 		fixed: !s.Movable, reminds: s.Reminds, missedBy: s.MissedBy, missed: map[procedure.Holder]time.Time{}, missedIn: s.MissedIn,
 		pauses: s.Pauses, held: s.Held, ordered: s.Ordered, stopped: s.Stopped, watched: s.Watched, expired: s.Expired, extended: s.Extended}
-	if k.started.IsZero() {
-		k.started = s.Deadline.Anchor
+	if clock.started.IsZero() {
+		clock.started = s.Deadline.Anchor
 	}
 	for _, m := range s.Missed {
-		k.missed[m.Holder] = m.Due
+		clock.missed[m.Holder] = m.Due
 	}
-	return k
+	return clock
 }

@@ -20,30 +20,30 @@ type searchAttributes struct {
 const maxListed = 1500
 
 // updateSearchIndex updates the case's search attributes in Temporal, unless the case is played: its driver then calls upsertIndex.
-func (f *caseState) updateSearchIndex(ctx workflow.Context) {
-	if !f.player.isPlaying() {
-		f.upsertIndex(ctx)
+func (state *caseState) updateSearchIndex(ctx workflow.Context) {
+	if !state.player.isPlaying() {
+		state.upsertIndex(ctx)
 	}
 }
 
 // upsertIndex upserts the case's search attributes if they have changed. It skips a busy case, and one that was started without any.
-func (f *caseState) upsertIndex(ctx workflow.Context) {
-	if f.busyLanes > 0 || !f.searched {
+func (state *caseState) upsertIndex(ctx workflow.Context) {
+	if state.busyLanes > 0 || !state.searched {
 		return
 	}
 	var now searchAttributes
-	for _, t := range f.liveTasks() {
+	for _, t := range state.liveTasks() {
 		now.holders, now.stages = append(now.holders, t.holder.Unit), append(now.stages, t.round.stage.Title)
-		if k := t.round.clock; k != nil && !k.IsPaused() {
-			day := k.deadline.Day.String()
+		if clock := t.round.clock; clock != nil && !clock.IsPaused() {
+			day := clock.deadline.Day.String()
 			now.due = min(day, cmp.Or(now.due, day))
 		}
 	}
 	now.holders, now.stages = limitKeywords(now.holders), limitKeywords(now.stages)
-	if slices.Equal(now.holders, f.indexed.holders) && slices.Equal(now.stages, f.indexed.stages) && now.due == f.indexed.due {
+	if slices.Equal(now.holders, state.indexed.holders) && slices.Equal(now.stages, state.indexed.stages) && now.due == state.indexed.due {
 		return
 	}
-	f.indexed = now
+	state.indexed = now
 	key := temporal.NewSearchAttributeKeyKeyword(procedure.SearchDue)
 	due := key.ValueUnset()
 	if now.due != "" {

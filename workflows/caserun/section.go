@@ -149,14 +149,14 @@ func (s *section) restoreRounds(from []pathEntry, stages []string) {
 	}
 }
 
-// KeepClock lets the clock k of an earlier pass go on running in this one. Otherwise a pass stops the clocks that it
+// KeepClock lets the clock of an earlier pass go on running in this one. Otherwise a pass stops the clocks that it
 // does not start.
-func (c Corrections) KeepClock(k *Clock) {
+func (c Corrections) KeepClock(clock *Clock) {
 	s := c.lane.section
 	if s == nil {
 		return
 	}
-	if i := slices.IndexFunc(s.earlier, func(t pathEntry) bool { return t.clock == k }); i >= 0 {
+	if i := slices.IndexFunc(s.earlier, func(t pathEntry) bool { return t.clock == clock }); i >= 0 {
 		s.path = append(s.path, s.earlier[i])
 		s.earlier = slices.Delete(s.earlier, i, i+1)
 	}

@@ -21,7 +21,7 @@ func openInbox(ctx workflow.Context, name string) *inbox {
 }
 
 // OnSignal calls handle with the payload of each signal of that name. It returns at once, and handle must not block.
-func OnSignal[T any](c Case, name string, handle func(k Case, payload T)) {
+func OnSignal[T any](c Case, name string, handle func(c Case, payload T)) {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		for signals := openInbox(ctx, name); ; {
 			var payload T

@@ -49,24 +49,24 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 		}
 	}
 	d.Clocks = make([]procedure.ClockSnapshot, 0, len(c.clocks))
-	for _, k := range c.clocks {
-		d.Clocks = append(d.Clocks, k.snapshot())
+	for _, clock := range c.clocks {
+		d.Clocks = append(d.Clocks, clock.snapshot())
 	}
 	return d
 }
 
-func (k *Clock) snapshot() procedure.ClockSnapshot {
-	return procedure.ClockSnapshot{Name: k.name, Title: k.title, Most: k.deadline.Rule.Period.N, Stopped: k.stopped, Stands: k.IsPaused(),
-		ByHand: k.ordered && !k.held, Fixed: k.fixed, Extended: k.extended}
+func (clock *Clock) snapshot() procedure.ClockSnapshot {
+	return procedure.ClockSnapshot{Name: clock.name, Title: clock.title, Most: clock.deadline.Rule.Period.N, Stopped: clock.stopped, Stands: clock.IsPaused(),
+		ByHand: clock.ordered && !clock.held, Fixed: clock.fixed, Extended: clock.extended}
 }
 
-func (t *task) snapshot(f *caseState) procedure.TaskSnapshot {
+func (t *task) snapshot(state *caseState) procedure.TaskSnapshot {
 	r := t.round
 	u := procedure.TaskSnapshot{
 		Task: t.id, Lane: r.lane.name, Added: t.added, Stage: r.stage, Options: r.stage.Options, Round: r.opened, Holder: t.holder, Owner: t.owner,
 		Live: t.isLive(), Blocked: t.state == taskBlocked, Late: r.hasEnded(), Done: t.state == taskDone, Answer: t.answer,
 		User: t.actor.User, For: t.actor.For, Name: t.actor.Title(),
-		EditsForm: r.stage.EditsForm && t.owner == nil && t.parent == nil && f.applyFacts != nil, Back: r.lane.returnTargets(r.stage.Name),
+		EditsForm: r.stage.EditsForm && t.owner == nil && t.parent == nil && state.applyFacts != nil, Back: r.lane.returnTargets(r.stage.Name),
 	}
 	if t.parent != nil {
 		u.Parent, u.Options = t.parent.id, procedure.SignerOptions()

@@ -103,32 +103,32 @@ type Facts struct {
 }
 
 // now returns the case time, which is virtual in a demo. While a move is being applied, it is that move's time.
-func (f *caseState) now(ctx workflow.Context) time.Time {
-	if f.player.isApplyingMove() {
-		return f.player.blocked.Now
+func (state *caseState) now(ctx workflow.Context) time.Time {
+	if state.player.isApplyingMove() {
+		return state.player.blocked.Now
 	}
-	return f.clock.Case(workflow.Now(ctx))
+	return state.clock.Case(workflow.Now(ctx))
 }
 
 // isOver reports whether the case has an outcome or an error.
-func (f *caseState) isOver() bool { return f.err != nil || f.outcome != nil }
+func (state *caseState) isOver() bool { return state.err != nil || state.outcome != nil }
 
 // emit adds an event, durable only after flush, and returns its sequence number. After continue-as-new it drops the event.
-func (f *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
-	if f.continued != nil { // the lanes that end here go on in the new run
-		return f.seq
+func (state *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
+	if state.continued != nil { // the lanes that end here go on in the new run
+		return state.seq
 	}
-	e := procedure.NewEvent(kind, f.now(ctx), by, command, payload)
-	f.trackPosition(kind, payload)
-	f.seq++
-	f.noteMove(payload)
-	e.Case, e.Seq = f.filing.Case, f.seq
-	f.pending = append(f.pending, e)
-	f.player.noteProgress()
-	if f.player.isPlaying() && f.player.source != nil {
-		f.player.source.Emitted(e)
+	e := procedure.NewEvent(kind, state.now(ctx), by, command, payload)
+	state.trackPosition(kind, payload)
+	state.seq++
+	state.noteMove(payload)
+	e.Case, e.Seq = state.filing.Case, state.seq
+	state.pending = append(state.pending, e)
+	state.player.noteProgress()
+	if state.player.isPlaying() && state.player.source != nil {
+		state.player.source.Emitted(e)
 	}
-	return f.seq
+	return state.seq
 }
 
 // sentCopy is a copy of the case that was sent for information (抄送).
@@ -138,35 +138,39 @@ type sentCopy struct {
 }
 
 // sendCopyTo sends the case to a holder for information, and stores the copy so that it can be marked as read (已阅).
-func (f *caseState) sendCopyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
-	id := procedure.CopyID(f.filing.Case, f.nextSeq())
-	f.addCopy(id, h)
-	f.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
+func (state *caseState) sendCopyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
+	id := procedure.CopyID(state.filing.Case, state.nextSeq())
+	state.addCopy(id, h)
+	state.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})
 }
 
-func (f *caseState) nextSeq() int64 { return f.seq + 1 }
+func (state *caseState) nextSeq() int64 { return state.seq + 1 }
 
-func (f *caseState) nextNoticeID() string { return procedure.NoticeID(f.filing.Case, f.nextSeq()) }
+func (state *caseState) nextNoticeID() string {
+	return procedure.NoticeID(state.filing.Case, state.nextSeq())
+}
 
-func (f *caseState) nextTaskID() string { return fmt.Sprintf("%s.%d", f.filing.Case, f.nextSeq()) }
+func (state *caseState) nextTaskID() string {
+	return fmt.Sprintf("%s.%d", state.filing.Case, state.nextSeq())
+}
 
-func (f *caseState) addTask(t *task) {
-	f.tasks[t.id] = t
-	f.order = append(f.order, t.id)
+func (state *caseState) addTask(t *task) {
+	state.tasks[t.id] = t
+	state.order = append(state.order, t.id)
 }
 
 // liveTasks returns the tasks that still need an answer, in opening order.
-func (f *caseState) liveTasks() []*task {
+func (state *caseState) liveTasks() []*task {
 	var out []*task
-	for _, id := range f.order {
-		if t := f.tasks[id]; t.isLive() {
+	for _, id := range state.order {
+		if t := state.tasks[id]; t.isLive() {
 			out = append(out, t)
 		}
 	}
 	return out
 }
 
-func (f *caseState) addCopy(id string, to procedure.Holder) {
-	f.copies[id] = &sentCopy{to: to}
-	f.copyIDs = append(f.copyIDs, id)
+func (state *caseState) addCopy(id string, to procedure.Holder) {
+	state.copies[id] = &sentCopy{to: to}
+	state.copyIDs = append(state.copyIDs, id)
 }

@@ -99,7 +99,7 @@ func TestRepublish_DisplaysANoticeAgain(t *testing.T) {
 	c.Say("2026-09-10 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Trial(wt.Deciding(wt.StageA))
 
-	n := wt.One[procedure.Posted](c, procedure.NoticePosted)
-	require.Equal(t, []string{"听雨花园：表决公告", "全文", "2026-09-24"}, []string{n.Title, n.Text, n.Until})
+	notice := wt.One[procedure.Posted](c, procedure.NoticePosted)
+	require.Equal(t, []string{"听雨花园：表决公告", "全文", "2026-09-24"}, []string{notice.Title, notice.Text, notice.Until})
 	require.Equal(t, wt.Operator, c.Of(procedure.NoticePosted)[0].Actor)
 }

@@ -79,12 +79,12 @@ func (t *task) mustWait(r *Round) bool {
 }
 
 // openTask gives an id to a task whose round and holders are set, and records its opening.
-func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, command string) {
+func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
-	t.id, t.read = f.nextTaskID(), map[string]bool{}
+	t.id, t.read = state.nextTaskID(), map[string]bool{}
 	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.taskText(t.holder), Round: r.n, Holder: t.holder, Seat: t.postIfNotHolder(), Recused: t.recused,
 		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Ordinal: r.ordinal, Set: r.set, Lane: r.lane.name, Returns: r.lane.returnTargets(r.stage.Name)}
-	if local := r.stage.Under(f.filing.Sources).Basis; local != r.stage.Basis {
+	if local := r.stage.Under(state.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
 	}
 	e.Reached = r.lane.reached
@@ -99,14 +99,14 @@ func (f *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, 
 			e.Basis = r.clock.basis
 		}
 	}
-	if own := f.startHolderDeadline(ctx, t); own != nil {
+	if own := state.startHolderDeadline(ctx, t); own != nil {
 		e.Due = own.Due
 		e.Day = own.Day
 		e.Provisional = false
 		e.Overdue = own.Overdue
 	}
-	f.emit(ctx, procedure.TaskOpened, by, command, e)
-	f.addTask(t)
+	state.emit(ctx, procedure.TaskOpened, by, command, e)
+	state.addTask(t)
 	r.tasks = append(r.tasks, t)
 }
 

@@ -49,9 +49,9 @@ func (c Units) Start(lanes *UnitLanes, u *UnitLane, work func(Case)) {
 	if u.round != nil {
 		u.round.lane = side
 	}
-	c.startLane(side, func(k Case) {
-		work(k)
-		k.flush(k.ctx)
+	c.startLane(side, func(lane Case) {
+		work(lane)
+		lane.flush(lane.ctx)
 		lanes.running--
 		c.WakeAwaiting(lanes)
 	})

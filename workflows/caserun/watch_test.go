@@ -15,9 +15,9 @@ import (
 // pressed has the whole case take five working days: after that the inspectors are told, and somebody must say why it is late.
 func pressed(c caserun.Case) (procedure.Outcome, error) {
 	whole := c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
-	c.Deadlines().Watch(whole, func(k caserun.Case) {
-		k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
-		k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
+	c.Deadlines().Watch(whole, func(c caserun.Case) {
+		c.CopyTo("逾期未办结，请督办", supervisionSeat, "")
+		c.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
 	})
 	c.Decide(wt.StageA)
 	c.StopClock(whole)
@@ -69,16 +69,16 @@ func TestWatch_EndsWithTheCase(t *testing.T) {
 func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 	c := wt.NewParallel(t)
 
-	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		whole := k.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
-		k.Deadlines().Watch(whole, func(k caserun.Case) {
+	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		whole := c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
+		c.Deadlines().Watch(whole, func(c caserun.Case) {
 			for range 3 {
-				k.CopyTo("逾期未办结，请督办", supervisionSeat, "")
+				c.CopyTo("逾期未办结，请督办", supervisionSeat, "")
 			}
-			k.StartClock("again", "再办时限", *wt.FiveDays, procedure.Basis{})
+			c.StartClock("again", "再办时限", *wt.FiveDays, procedure.Basis{})
 		})
-		k.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: new(whole.Deadline().Due)}, caserun.Never)
-		return k.Close(procedure.Completed, "办成")
+		c.Await(procedure.Waiting{For: "等到期", Court: procedure.Time, Until: new(whole.Deadline().Due)}, caserun.Never)
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, procedure.Completed, o.State)
@@ -95,11 +95,11 @@ func TestWatch_IsNoPartOfAChain(t *testing.T) {
 	c.Say("2026-09-15 13:00", "why", governor, procedure.Agree, "")
 	c.Say("2026-09-15 14:00", "d", inspector, procedure.Agree, "")
 
-	c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		k.Deadlines().Watch(k.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{}), func(k caserun.Case) { k.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single)) })
-		k.Chain(caserun.One(wt.StageA), caserun.One(stageC))
-		k.Decide(rightFirst)
-		return k.Close(procedure.Completed, "办成")
+	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		c.Deadlines().Watch(c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{}), func(c caserun.Case) { c.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single)) })
+		c.Chain(caserun.One(wt.StageA), caserun.One(stageC))
+		c.Decide(rightFirst)
+		return c.Close(procedure.Completed, "办成")
 	})
 
 	require.Equal(t, "a1 c1 why1 a2 c2 d1", c.Path())

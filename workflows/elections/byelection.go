@@ -21,11 +21,11 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	describe := func() caserun.Facts {
 		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
 	}
-	k, err := caserun.Open(ctx, byelection.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, byelection.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := newElectionCase(k, &matter)
+	c := newElectionCase(base, &matter)
 
 	if matter.Repeat != nil {
 		c.prepareRepeat()

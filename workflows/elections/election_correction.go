@@ -37,13 +37,13 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 		c.candidates.completions++
 	}
 	if c.candidates.published && ((is.TooFewCandidates && !was.TooFewCandidates) || (is.Crowded && !was.Crowded)) {
-		work = append(work, func(k caserun.Case) { c.onLane(k).repairFinalList() })
+		work = append(work, func(lane caserun.Case) { c.onLane(lane).repairFinalList() })
 	}
 	if (was.Mode == rules.ResidentReps) != (is.Mode == rules.ResidentReps) {
 		c.arrangements.modeChanges++
 		if c.arrangements.published {
 			c.arrangements.keepsPlaces = true
-			work = append(work, func(k caserun.Case) { c.onLane(k).publishArrangements() })
+			work = append(work, func(lane caserun.Case) { c.onLane(lane).publishArrangements() })
 		}
 	}
 	if len(work) > 0 {

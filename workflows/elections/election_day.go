@@ -20,10 +20,10 @@ func (c electionCase) applyNewDay() {
 	c.markRollIfOutdated()
 	c.redatePlanned()
 	c.Together(
-		func(k caserun.Case) { c.onLane(k).renewRoll() },
-		func(k caserun.Case) {
+		func(lane caserun.Case) { c.onLane(lane).renewRoll() },
+		func(lane caserun.Case) {
 			if c.arrangements.published {
-				c.onLane(k).publishArrangements()
+				c.onLane(lane).publishArrangements()
 			}
 		})
 }
@@ -55,22 +55,22 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
 	c.arrangements.inFinalList = meet && !c.matter.Has(election.ArrangementsByTask)
-	work := []func(caserun.Case){func(k caserun.Case) {
-		c.onLane(k).publishArrangements()
+	work := []func(caserun.Case){func(lane caserun.Case) {
+		c.onLane(lane).publishArrangements()
 		if open {
-			inTime = c.onLane(k).awaitPoll(election.WaitPolling, &c.matter.Day)
+			inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.matter.Day)
 			polling = true
 		}
 	}}
 	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
-		work = append([]func(caserun.Case){func(k caserun.Case) {
-			c.doubts.noMeeting = c.onLane(k).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
+		work = append([]func(caserun.Case){func(lane caserun.Case) {
+			c.doubts.noMeeting = c.onLane(lane).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
 		}}, work...)
 	}
 	if may := c.offersWithdrawals(); may && open {
-		work = append(work, func(k caserun.Case) { c.onLane(k).handleWithdrawals(polls) })
+		work = append(work, func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(polls) })
 	} else if may {
-		work = append(work, func(k caserun.Case) { c.onLane(k).handleEarlyWithdrawals() })
+		work = append(work, func(lane caserun.Case) { c.onLane(lane).handleEarlyWithdrawals() })
 	}
 	if len(work) == 1 {
 		work[0](c.Case)
@@ -99,11 +99,11 @@ func (c electionCase) publishArrangements() {
 		outdated := func() bool { return dayMoved() || c.arrangements.modeChanges != modes }
 		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
 			c.Together(
-				func(k caserun.Case) { c.onLane(k).keepOpen(election.Place, outdated) },
-				func(k caserun.Case) {
+				func(lane caserun.Case) { c.onLane(lane).keepOpen(election.Place, outdated) },
+				func(lane caserun.Case) {
 					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
-					if isListed || c.onLane(k).publishProxies(outdated) {
-						c.onLane(k).keepOpen(election.Proxies, outdated)
+					if isListed || c.onLane(lane).publishProxies(outdated) {
+						c.onLane(lane).keepOpen(election.Proxies, outdated)
 					}
 				})
 		} else {
@@ -138,13 +138,13 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 		about = caserun.About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
 	}
 	c.Together(
-		func(k caserun.Case) {
-			c.onLane(k).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
+		func(lane caserun.Case) {
+			c.onLane(lane).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
 			closed = true
 		},
-		func(k caserun.Case) {
-			for !closed && k.Decide(stage, caserun.Worded(does), about, caserun.Until(func() bool { return closed })) == procedure.Submit {
-				c.onLane(k).postNotices(stage.Name, procedure.Submit)
+		func(lane caserun.Case) {
+			for !closed && lane.Decide(stage, caserun.Worded(does), about, caserun.Until(func() bool { return closed })) == procedure.Submit {
+				c.onLane(lane).postNotices(stage.Name, procedure.Submit)
 			}
 		})
 }
@@ -158,11 +158,11 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 	begun := false
 	ended := false
 	c.Together(
-		func(k caserun.Case) {
-			answer = c.onLane(k).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || (begun && c.matter.Proxies == 0) }))
+		func(lane caserun.Case) {
+			answer = c.onLane(lane).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || (begun && c.matter.Proxies == 0) }))
 			ended = true
 		},
-		func(k caserun.Case) { begun = !k.WaitUntil(&poll, "投票日", func() bool { return ended }) })
+		func(c caserun.Case) { begun = !c.WaitUntil(&poll, "投票日", func() bool { return ended }) })
 	return answer
 }
 
@@ -178,11 +178,11 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	}
 	polling := false
 	c.Together(
-		func(k caserun.Case) {
-			inTime = c.onLane(k).awaitPoll(what, &c.matter.Next)
+		func(lane caserun.Case) {
+			inTime = c.onLane(lane).awaitPoll(what, &c.matter.Next)
 			polling = true
 		},
-		func(k caserun.Case) { c.onLane(k).handleWithdrawals(func() bool { return polling }) })
+		func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(func() bool { return polling }) })
 	return inTime
 }
 
@@ -239,9 +239,9 @@ func (c electionCase) handleEarlyWithdrawals() {
 		return
 	}
 	c.Together(
-		func(k caserun.Case) {
-			c.onLane(k).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
+		func(lane caserun.Case) {
+			c.onLane(lane).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
 			late = true
 		},
-		func(k caserun.Case) { c.onLane(k).handleWithdrawals(func() bool { return late }) })
+		func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(func() bool { return late }) })
 }

@@ -11,10 +11,10 @@ import (
 // announceEarlyEnd makes an election or a recall that has published a notice publish another if it ends early. heading returns the
 // case's title and who signs. A void election is announced by its ruling.
 func announceEarlyEnd(c caserun.Case, heading func() (title, signed string)) {
-	c.EarlyEnd().SetHandler(func(k caserun.Case, o procedure.Outcome) {
-		if k.HasPosted() && o.State != election.VoidState && k.UsesNewPath(gate.ElectionEndIsAnnounced) {
+	c.EarlyEnd().SetHandler(func(c caserun.Case, o procedure.Outcome) {
+		if c.HasPosted() && o.State != election.VoidState && c.UsesNewPath(gate.ElectionEndIsAnnounced) {
 			title, signed := heading()
-			k.Post(electing.EndedNotice(title, signed, o))
+			c.Post(electing.EndedNotice(title, signed, o))
 		}
 	})
 }

@@ -19,12 +19,12 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 		return answer, c.isResultOutdated()
 	}
 	isInDoubt := false
-	review := func(k caserun.Case) {
-		answer = c.onLane(k).reviewResult()
+	review := func(lane caserun.Case) {
+		answer = c.onLane(lane).reviewResult()
 		isOutdated = c.isResultOutdated()
 		isInDoubt = isOutdated || answer != procedure.Agree
 		if !isInDoubt {
-			keepResultOnEarlyEnd(k)
+			keepResultOnEarlyEnd(lane)
 			return
 		}
 		c.ReplyAfterRoundsClose()
@@ -49,11 +49,11 @@ func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) 
 	}
 	created := c.creationDay()
 	due := caserun.DueOn(c.LaterOfTodayAnd(c.lastDayFrom(created, "handover")))
-	return []func(caserun.Case){func(k caserun.Case) {
-		answer := k.Decide(election.Appointment, due, caserun.Until(moot), caserun.WithCloseReason(whyResultInDoubt))
+	return []func(caserun.Case){func(lane caserun.Case) {
+		answer := lane.Decide(election.Appointment, due, caserun.Until(moot), caserun.WithCloseReason(whyResultInDoubt))
 		if answer != procedure.NoAnswer {
-			k.Deadlines().ReachedOn(calendar.DateOf(created))
-			k.Together(c.onLane(k).listHandoverWork(moot)...)
+			lane.Deadlines().ReachedOn(calendar.DateOf(created))
+			lane.Together(c.onLane(lane).listHandoverWork(moot)...)
 		}
 	}}
 }
@@ -103,15 +103,15 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 	}
 	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)
 	if !c.handover.recorded {
-		work = append(work, func(k caserun.Case) {
-			c.handover.recorded = k.Decide(election.Handover, handover...) == procedure.Submit
+		work = append(work, func(lane caserun.Case) {
+			c.handover.recorded = lane.Decide(election.Handover, handover...) == procedure.Submit
 		})
 	}
 	if !c.handover.leadersNamed {
-		work = append(work, func(k caserun.Case) {
-			c.handover.leadersNamed = k.Decide(election.Leaders, leaders...) == procedure.Submit
+		work = append(work, func(lane caserun.Case) {
+			c.handover.leadersNamed = lane.Decide(election.Leaders, leaders...) == procedure.Submit
 			if c.handover.leadersNamed {
-				c.onLane(k).postNotices(election.Leaders.Name, procedure.Submit)
+				c.onLane(lane).postNotices(election.Leaders.Name, procedure.Submit)
 			}
 		})
 	}

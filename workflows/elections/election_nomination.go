@@ -12,7 +12,7 @@ import (
 // selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
 func (c electionCase) selectCandidates() {
 	c.postNotices(election.Registered, procedure.NoAnswer)
-	c.Together(func(k caserun.Case) { c.onLane(k).hearRollObjections() }, func(k caserun.Case) { c.onLane(k).nominate() })
+	c.Together(func(lane caserun.Case) { c.onLane(lane).hearRollObjections() }, func(lane caserun.Case) { c.onLane(lane).nominate() })
 	c.publishFinalList()
 	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
 		c.roll.madeFor = c.matter.Day
@@ -72,15 +72,15 @@ func (c electionCase) awaitNominations() {
 		return
 	}
 	c.Together(
-		func(k caserun.Case) {
-			c.onLane(k).awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
+		func(lane caserun.Case) {
+			c.onLane(lane).awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
 			closed = true
 		},
-		func(k caserun.Case) {
+		func(c caserun.Case) {
 			does := caserun.Worded("登记又收到的提名（没有的，不用办理）")
 			about := caserun.About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
 			for more := true; more && !closed; {
-				more = k.Decide(election.Nomination, does, about, caserun.Until(func() bool { return closed })) == procedure.Submit
+				more = c.Decide(election.Nomination, does, about, caserun.Until(func() bool { return closed })) == procedure.Submit
 			}
 		})
 }

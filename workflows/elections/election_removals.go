@@ -10,14 +10,14 @@ import (
 // or a candidate is disqualified.
 func (c electionCase) watchRemovals() {
 	for _, stage := range []procedure.Stage{election.CorrectRoll, election.AddMobileVoters, election.ChangeOrganisers} {
-		c.OnAmendment(stage, func(k caserun.Case) { c.onLane(k).postAmendmentNotice(stage) })
+		c.OnAmendment(stage, func(lane caserun.Case) { c.onLane(lane).postAmendmentNotice(stage) })
 	}
-	c.OnAmendment(election.Disqualify, func(k caserun.Case) { c.onLane(k).followDisqualification() })
+	c.OnAmendment(election.Disqualify, func(lane caserun.Case) { c.onLane(lane).followDisqualification() })
 }
 
 func (c electionCase) postAmendmentNotice(stage procedure.Stage) {
-	if n, has := c.matter.AmendmentNotice(stage.Name); has {
-		c.Post(n)
+	if notice, has := c.matter.AmendmentNotice(stage.Name); has {
+		c.Post(notice)
 	}
 }
 

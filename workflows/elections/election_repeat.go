@@ -41,9 +41,9 @@ func (c electionCase) prepareRepeat() {
 	if r.From == electing.FromCandidates && !c.matter.Partial {
 		c.postNotices(election.Registered, procedure.NoAnswer)
 	}
-	c.Together(func(k caserun.Case) { c.onLane(k).renewRoll() }, func(k caserun.Case) {
+	c.Together(func(lane caserun.Case) { c.onLane(lane).renewRoll() }, func(lane caserun.Case) {
 		if r.From == electing.FromCandidates {
-			c.onLane(k).nominate()
+			c.onLane(lane).nominate()
 		}
 	})
 	c.publishFinalList()

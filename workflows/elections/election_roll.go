@@ -154,9 +154,9 @@ func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
 }
 
 // checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
-func (c electionCase) checkRollReady(k caserun.Case, _ string, _ procedure.Answer) error {
+func (c electionCase) checkRollReady(lane caserun.Case, _ string, _ procedure.Answer) error {
 	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	return k.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
+	return lane.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
 }
 
 // awaitUnchallengedRoll reports whether the election needs no task for objections to its roll. If none is recorded when

@@ -34,19 +34,19 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	describe := func() caserun.Facts {
 		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
 	}
-	k, err := caserun.Open(ctx, def, filing, &matter, describe)
+	c, err := caserun.Open(ctx, def, filing, &matter, describe)
 	if err != nil {
 		return rulingCase{}, err
 	}
-	k.MakeIrrevocable()
-	return rulingCase{k, &matter}, nil
+	c.MakeIrrevocable()
+	return rulingCase{c, &matter}, nil
 }
 
 // decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
 func (c rulingCase) decideAndPost(stage procedure.Stage, how ...caserun.Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
-	for _, n := range c.matter.Notices(stage.Name, answer, c.Filing().Figures) {
-		c.Post(n)
+	for _, notice := range c.matter.Notices(stage.Name, answer, c.Filing().Figures) {
+		c.Post(notice)
 	}
 	return answer
 }
@@ -68,13 +68,13 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		notes = append(notes, ruling.Irreversible)
 	}
 	level, subject := c.matter.Level(), strings.Join(notes, "。")
-	lastDay := func(k caserun.Case) calendar.Date {
-		return k.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
+	lastDay := func(lane caserun.Case) calendar.Date {
+		return lane.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
 	}
 	day := lastDay(c.Case)
 	due := func() caserun.Option { return caserun.DueOn(day) } // a correction may move the day
-	c.Deadlines().RedateOnCorrection("received", func(k caserun.Case) calendar.Date {
-		day = lastDay(k)
+	c.Deadlines().RedateOnCorrection("received", func(c caserun.Case) calendar.Date {
+		day = lastDay(c)
 		return day
 	})
 	for !c.IsOver() {

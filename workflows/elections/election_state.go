@@ -80,9 +80,9 @@ type handoverState struct {
 }
 
 // newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
-func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
+func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
 	c := electionCase{
-		paperVote:    newPaperVote(k, election.Count, election.Witnessing),
+		paperVote:    newPaperVote(base, election.Count, election.Witnessing),
 		matter:       matter,
 		roll:         &rollState{},
 		candidates:   &candidatesState{},
@@ -92,7 +92,7 @@ func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
 		handover:     &handoverState{},
 		announced:    map[string]procedure.Answer{},
 	}
-	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
+	c.boxes = watchStations(base, func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.handover.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
 		c.ballot.unvetted = j.Unvetted
@@ -105,14 +105,14 @@ func newElectionCase(k caserun.Case, matter *election.Facts) electionCase {
 	c.cancelled = func() bool { return c.ballot.cancelled }
 	c.watchCandidates()
 	c.watchRemovals()
-	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
-	c.OnAmendment(election.MoveDay, func(k caserun.Case) { c.onLane(k).applyNewDay() })
-	c.OnAmendment(election.MoveNext, func(k caserun.Case) { c.onLane(k).applyNextDay() })
+	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) { c.onLane(lane).followCorrection(made) })
+	c.OnAmendment(election.MoveDay, func(lane caserun.Case) { c.onLane(lane).applyNewDay() })
+	c.OnAmendment(election.MoveNext, func(lane caserun.Case) { c.onLane(lane).applyNextDay() })
 	return c
 }
 
-// onLane returns the same election for use on k's lane.
-func (c electionCase) onLane(k caserun.Case) electionCase {
-	c.Case = k
+// onLane returns the same election for use on the lane.
+func (c electionCase) onLane(lane caserun.Case) electionCase {
+	c.Case = lane
 	return c
 }

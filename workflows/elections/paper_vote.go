@@ -36,9 +36,9 @@ func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis pro
 }
 
 // newPaperVote returns the state of a vote on paper, and registers what a correction does to its ballots.
-func newPaperVote(k caserun.Case, counting, witnesses procedure.Stage) paperVote {
-	c := paperVote{Case: k, counting: counting, witnesses: witnesses, ballots: &ballotLog{}}
-	k.OnCorrection(c.ballots.followCorrection)
+func newPaperVote(base caserun.Case, counting, witnesses procedure.Stage) paperVote {
+	c := paperVote{Case: base, counting: counting, witnesses: witnesses, ballots: &ballotLog{}}
+	base.OnCorrection(c.ballots.followCorrection)
 	return c
 }
 
@@ -119,6 +119,6 @@ func (c paperVote) computeResult(n int, kind count.Kind, day calendar.Date) (j c
 }
 
 // checkSheetsAgree refuses to end a count while a station's sheet is missing, or its two entries differ.
-func (c paperVote) checkSheetsAgree(k caserun.Case, _ string, _ procedure.Answer) error {
-	return k.CheckReady("核对计票单", countActivities.ReadyBallot, c.Filing().Case)
+func (c paperVote) checkSheetsAgree(lane caserun.Case, _ string, _ procedure.Answer) error {
+	return lane.CheckReady("核对计票单", countActivities.ReadyBallot, c.Filing().Case)
 }

@@ -66,9 +66,9 @@ func TestCount_TheWitnessGivesAReasonToConfirmADoubtfulResult(t *testing.T) {
 func TestCount_WaitsForNoStationIfNoneHasADayOfItsOwn(t *testing.T) {
 	c := wt.NewParallel(t)
 
-	o := c.Trial(func(k caserun.Case) (procedure.Outcome, error) {
-		vote := paperVote{Case: k, boxes: &boxState{ballot: count.Ballot{N: 1, Day: wt.Date("2026-11-22")}}}
-		return k.Close(procedure.Completed, vote.awaitStations().String())
+	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
+		vote := paperVote{Case: c, boxes: &boxState{ballot: count.Ballot{N: 1, Day: wt.Date("2026-11-22")}}}
+		return c.Close(procedure.Completed, vote.awaitStations().String())
 	})
 
 	require.Equal(t, "2026-11-22", o.Result)

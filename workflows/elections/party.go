@@ -18,14 +18,14 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	describe := func() caserun.Facts {
 		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
 	}
-	k, err := caserun.Open(ctx, party.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, party.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := partyCase{k, &matter}
+	c := partyCase{base, &matter}
 
-	c.OnAmendment(party.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(party.NoticeMoved)) })
-	c.OnAmendment(party.Disqualify, func(k caserun.Case) { k.Post(matter.Notice(party.NoticeLeavers)) })
+	c.OnAmendment(party.MoveDay, func(c caserun.Case) { c.Post(matter.Notice(party.NoticeMoved)) })
+	c.OnAmendment(party.Disqualify, func(c caserun.Case) { c.Post(matter.Notice(party.NoticeLeavers)) })
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Host })
 
 	var reply procedure.Answer
@@ -149,16 +149,16 @@ func (c partyCase) vetCandidates() (fit, replaced bool) {
 		return true, false
 	}
 	fit = true
-	c.Each(c.matter.Departments, func(k caserun.Case, unit string) {
-		answer := k.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }), caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
+	c.Each(c.matter.Departments, func(lane caserun.Case, unit string) {
+		answer := lane.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }), caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}
 		fit = false
-		if !k.UsesNewPath(gate.PartyObjectionAsksForNewList) {
+		if !lane.UsesNewPath(gate.PartyObjectionAsksForNewList) {
 			return
 		}
-		k.Decide(party.Recommend)
+		lane.Decide(party.Recommend)
 		replaced = true
 		c.ReplyAfterRoundsClose()
 	})

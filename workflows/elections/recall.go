@@ -22,11 +22,11 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	describe := func() caserun.Facts {
 		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
 	}
-	k, err := caserun.Open(ctx, recall.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, recall.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := newRecallCase(k, &matter)
+	c := newRecallCase(base, &matter)
 
 	refused := false
 	c.Repeatable(func() {
@@ -60,16 +60,16 @@ type recallCase struct {
 }
 
 // newRecallCase returns the state of a recall, and registers what follows from its amendments and corrections.
-func newRecallCase(k caserun.Case, matter *recall.Facts) *recallCase {
-	c := &recallCase{paperVote: newPaperVote(k, recall.Count, recall.Witnesses), matter: matter}
-	c.postResult = func(j count.Judged) { k.Post(c.notice(electing.NoticeResult, matter.ResultText(j.Counted))) }
+func newRecallCase(base caserun.Case, matter *recall.Facts) *recallCase {
+	c := &recallCase{paperVote: newPaperVote(base, recall.Count, recall.Witnesses), matter: matter}
+	c.postResult = func(j count.Judged) { base.Post(c.notice(electing.NoticeResult, matter.ResultText(j.Counted))) }
 	c.heading = func() election.Heading {
 		return election.Heading{Title: matter.Title, Community: matter.Name, Street: matter.Street}
 	}
-	c.boxes = watchStations(k, func() *election.Decided { return matter.Decided })
+	c.boxes = watchStations(base, func() *election.Decided { return matter.Decided })
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
-	k.OnAmendment(recall.MoveDay, func(k caserun.Case) { k.Post(matter.Notice(recall.NoticeMoved, "", true)) })
-	k.Deadlines().RedateOnCorrection("received", func(caserun.Case) calendar.Date {
+	base.OnAmendment(recall.MoveDay, func(c caserun.Case) { c.Post(matter.Notice(recall.NoticeMoved, "", true)) })
+	base.Deadlines().RedateOnCorrection("received", func(caserun.Case) calendar.Date {
 		if len(c.ballots.opened) > 0 { // the count is due on the polling day
 			return calendar.Date{}
 		}

@@ -11,13 +11,13 @@ import (
 )
 
 // raiseObjection files a resident's objection to a notice, if the rehearsed path has one there.
-func (r *rehearsal) raiseObjection(ctx workflow.Context, n procedure.Posted) {
-	if n.Objections == "" {
+func (r *rehearsal) raiseObjection(ctx workflow.Context, notice procedure.Posted) {
+	if notice.Objections == "" {
 		return
 	}
-	if step := r.takeStep(n.What); step != nil && step.Answer == flow.Opposed {
-		r.err = cmp.Or(r.err, r.sendCommand(ctx, procedure.Command{ID: fmt.Sprint("objection ", n.Notice), Action: procedure.ActObject,
-			Actor: procedure.ResidentOf(r.host.Unit), Notice: &procedure.Posted{Notice: n.Notice}}))
+	if step := r.takeStep(notice.What); step != nil && step.Answer == flow.Opposed {
+		r.err = cmp.Or(r.err, r.sendCommand(ctx, procedure.Command{ID: fmt.Sprint("objection ", notice.Notice), Action: procedure.ActObject,
+			Actor: procedure.ResidentOf(r.host.Unit), Notice: &procedure.Posted{Notice: notice.Notice}}))
 	}
 }
 

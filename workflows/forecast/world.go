@@ -113,7 +113,7 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		d.Schedule.Days = p.Days
 		return d.Schedule.From(p.Calendar, d.Published)
 	case "QuoratePoll":
-		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "extended" }) == nil, nil
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool { return notice.What == "extended" }) == nil, nil
 	case "EndVoting":
 		return args[0].(ballot.Ending).LateEntry, nil
 	case "CountPoll":
@@ -126,7 +126,7 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		p.noteAssumption("表决通过")
 		return ballot.Tally{Passed: true}, nil
 	case "ElectorateChanges":
-		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "corrected" }) != nil}, nil
+		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool { return notice.What == "corrected" }) != nil}, nil
 	case "IsElectorateUnchallenged":
 		return p.isRollUnchallenged(), nil
 	case "IsChairAwaited":
@@ -136,7 +136,7 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "CancelBallot":
 		return true, nil
 	case "RestoreLaterBallots":
-		return record.FirstPayload(p.Events, procedure.NoticePosted, func(n procedure.Posted) bool { return n.What == "set_aside" }) == nil, nil
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool { return notice.What == "set_aside" }) == nil, nil
 	case "MoveElections":
 		o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" })
 		if o != nil {

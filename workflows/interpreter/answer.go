@@ -31,7 +31,7 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 		c.recomputeClocks(before, before.With(c.matter.Values...))
 		c.NotifyFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
 	case a.Joins && r.JoinedCase() != "":
-		c.AwaitLead(r.JoinedCase(), slicex.Map(c.flow.Clocks, func(k flow.Clock) string { return k.Name }))
+		c.AwaitLead(r.JoinedCase(), slicex.Map(c.flow.Clocks, func(clock flow.Clock) string { return clock.Name }))
 	}
 }
 
@@ -39,23 +39,23 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 func (c flowCase) recomputeClocks(before, after flow.Values) {
 	c.moveClockStarts(before, after)
 	for _, def := range c.flow.Clocks {
-		k, period := c.RunningClock(def.Name), after.Period(def.Within).Length()
+		clock, period := c.RunningClock(def.Name), after.Period(def.Within).Length()
 		until := after.Get(def.Until)
-		if k == nil || (period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is) {
+		if clock == nil || (period == before.Period(def.Within).Length() && until.Is == before.Get(def.Until).Is) {
 			continue
 		}
-		c.Deadlines().RedateFrom(k, "更正", k.Started(), calendar.Within(period))
-		c.limitClock(k, until)
+		c.Deadlines().RedateFrom(clock, "更正", clock.Started(), calendar.Within(period))
+		c.limitClock(clock, until)
 	}
 }
 
 // moveClockStarts makes each running clock whose `from` date has been entered or changed count from that day. It keeps its length.
 func (c flowCase) moveClockStarts(before, after flow.Values) {
 	for _, def := range c.flow.Clocks {
-		k, from := c.RunningClock(def.Name), after.Get(def.From)
-		if k == nil || from.Is == "" || from.Is == before.Get(def.From).Is {
+		clock, from := c.RunningClock(def.Name), after.Get(def.From)
+		if clock == nil || from.Is == "" || from.Is == before.Get(def.From).Is {
 			continue
 		}
-		c.MoveStart(k, c.parseDate(from).Start())
+		c.MoveStart(clock, c.parseDate(from).Start())
 	}
 }

@@ -90,9 +90,9 @@ func (c flowCase) rewindFrames(f *frame, redo flow.Redo) {
 		}
 	}
 	f.rewound = c.flow.Rewind(track, f.list, redo)
-	for _, k := range c.flow.Clocks {
-		if c.RunningClock(k.Name) == nil {
-			f.rewound.Stopped = append(f.rewound.Stopped, k.Name)
+	for _, clock := range c.flow.Clocks {
+		if c.RunningClock(clock.Name) == nil {
+			f.rewound.Stopped = append(f.rewound.Stopped, clock.Name)
 		}
 	}
 	for _, o := range c.frames.active {

@@ -42,19 +42,19 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	describe := func() caserun.Facts {
 		return caserun.Facts{Title: matter.Title, Communities: matter.Communities, Urgent: matter.Urgent}
 	}
-	k, err := caserun.Open(ctx, kind, filing, &matter, describe)
+	base, err := caserun.Open(ctx, kind, filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := flowCase{Control: caserun.Control{Case: k}, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
+	c := flowCase{Control: caserun.Control{Case: base}, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
 		grants: new([]procedure.IssuedLetter), sets: &flow.Sets{}, changes: map[gate.Series]int{}, frames: &frames{}}
 	c.main = c.Case
 	c.Interpret(caserun.Interpreter{
-		Amend:    func(k caserun.Case, stage procedure.Stage) { c.onLane(k).runChange(stage) },
-		Migrate:  func(k caserun.Case, cmd procedure.Command) error { return c.onLane(k).migrateTo(cmd) },
+		Amend:    func(lane caserun.Case, stage procedure.Stage) { c.onLane(lane).runChange(stage) },
+		Migrate:  func(lane caserun.Case, cmd procedure.Command) error { return c.onLane(lane).migrateTo(cmd) },
 		Position: c.position,
 	})
-	c.OnCorrection(func(k caserun.Case, made procedure.Correction) { c.onLane(k).followCorrection(made) })
+	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) { c.onLane(lane).followCorrection(made) })
 	if def.Joins() {
 		c.ReceiveJoins()
 	}
@@ -91,9 +91,9 @@ type flowCase struct {
 	frame  *frame // this lane's current frame
 }
 
-// onLane returns the same case for use on k's lane.
-func (c flowCase) onLane(k caserun.Case) flowCase {
-	c.Case = k
+// onLane returns the same case for use on the lane.
+func (c flowCase) onLane(lane caserun.Case) flowCase {
+	c.Case = lane
 	return c
 }
 

@@ -94,26 +94,26 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 }
 
 // startClock starts a clock of the definition with the period and the first day that values select, and watches for its expiry.
-func (c flowCase) startClock(k flow.Clock, values flow.Values) {
+func (c flowCase) startClock(clock flow.Clock, values flow.Values) {
 	anchor := c.Now()
-	if from := values.Get(k.From); from.Is != "" {
+	if from := values.Get(clock.From); from.Is != "" {
 		anchor = c.parseDate(from).Start()
 	}
-	started := c.Deadlines().StartClockFrom(anchor, k.Name, k.Title, c.RegisterSpan(values.Period(k.Within)), k.Basis, false)
-	if until := values.Get(k.Until); until.Is != "" && !c.IsOver() {
+	started := c.Deadlines().StartClockFrom(anchor, clock.Name, clock.Title, c.RegisterSpan(values.Period(clock.Within)), clock.Basis, false)
+	if until := values.Get(clock.Until); until.Is != "" && !c.IsOver() {
 		c.limitClock(started, until)
 	}
-	c.watchClock(started, k)
+	c.watchClock(started, clock)
 }
 
-// limitClock makes the clock k end on the day in until, if that is earlier than its deadline. It ignores an empty value, and a day
+// limitClock makes the clock end on the day in until, if that is earlier than its deadline. It ignores an empty value, and a day
 // that had passed when the clock started, as it has when a case is handled again.
-func (c flowCase) limitClock(k *caserun.Clock, until flow.Value) {
-	if k == nil || until.Is == "" {
+func (c flowCase) limitClock(clock *caserun.Clock, until flow.Value) {
+	if clock == nil || until.Is == "" {
 		return
 	}
-	day, anchor := c.parseDate(until), k.Started()
-	if day.Before(calendar.DateOf(anchor)) || !day.Before(k.Deadline().Day) {
+	day, anchor := c.parseDate(until), clock.Started()
+	if day.Before(calendar.DateOf(anchor)) || !day.Before(clock.Deadline().Day) {
 		return
 	}
 	if day == calendar.DateOf(anchor) { // a period has at least one day, and begins after the day of its anchor
@@ -121,22 +121,22 @@ func (c flowCase) limitClock(k *caserun.Clock, until flow.Value) {
 	}
 	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
 	rule.Roll = calendar.None
-	c.Deadlines().RedateFrom(k, "最迟的日期", anchor, rule)
+	c.Deadlines().RedateFrom(clock, "最迟的日期", anchor, rule)
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
 // at once. The consequences are read from the version of the definition that the case has at that time.
-func (c flowCase) watchClock(clock *caserun.Clock, k flow.Clock) {
-	if k.Late == nil && k.Lapses == "" {
+func (c flowCase) watchClock(clock *caserun.Clock, running flow.Clock) {
+	if running.Late == nil && running.Lapses == "" {
 		return
 	}
 	c.Deadlines().Watch(clock, func(late caserun.Case) {
-		k = *cmp.Or(c.flow.Clock(k.Name), &flow.Clock{})
-		if k.Late != nil {
-			late.CopyTo(k.Late.Why, c.flow.CopySeat(k.Late.Who), "")
+		running = *cmp.Or(c.flow.Clock(running.Name), &flow.Clock{})
+		if running.Late != nil {
+			late.CopyTo(running.Late.Why, c.flow.CopySeat(running.Late.Who), "")
 		}
-		if k.Lapses != "" {
-			c.End(procedure.Outcome{State: procedure.Lapsed, Result: k.Lapses}, procedure.SystemClock)
+		if running.Lapses != "" {
+			c.End(procedure.Outcome{State: procedure.Lapsed, Result: running.Lapses}, procedure.SystemClock)
 		}
 	})
 }

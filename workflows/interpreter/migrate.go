@@ -109,14 +109,14 @@ func (s answeredStep) migrate(w flow.Walk, list []flow.Line) answeredStep {
 // migrateClocks applies a migration's operations to the running clocks, and watches those for which the new version has consequences.
 func (c flowCase) migrateClocks(acts []flow.Act) {
 	for _, def := range c.flow.Clocks {
-		k := c.RunningClock(def.Name)
-		if k != nil && !k.IsWatched() && (k.IsPaused() || c.Now().Before(k.Deadline().Due)) {
-			c.onLane(c.main).watchClock(k, def)
+		clock := c.RunningClock(def.Name)
+		if clock != nil && !clock.IsWatched() && (clock.IsPaused() || c.Now().Before(clock.Deadline().Due)) {
+			c.onLane(c.main).watchClock(clock, def)
 		}
 	}
 	for _, a := range acts {
-		if k := c.RunningClock(a.Clock); k != nil {
-			c.ChangeClock(k, func() { c.applyClockAct(a, nil) })
+		if clock := c.RunningClock(a.Clock); clock != nil {
+			c.ChangeClock(clock, func() { c.applyClockAct(a, nil) })
 		}
 	}
 }

@@ -64,8 +64,8 @@ func (c flowCase) walkBranches(branches []branch, lanes []*caserun.Lane) flow.Re
 	b := &laneGroup{outer: c.group}
 	work := make([]func(caserun.Case), len(branches))
 	for i, branch := range branches {
-		work[i] = func(k caserun.Case) {
-			one := c.onLane(k)
+		work[i] = func(lane caserun.Case) {
+			one := c.onLane(lane)
 			one.group = b
 			b.addLane(one.Lane())
 			inner := branch.restored

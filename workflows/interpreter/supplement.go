@@ -13,23 +13,23 @@ const supplementGround = "等申请人补正"
 // filed day, keeps running.
 func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
 	for _, def := range c.flow.Clocks {
-		k := c.RunningClock(def.Name)
+		clock := c.RunningClock(def.Name)
 		switch {
-		case k == nil || def.Lapses != "" || values.Get(def.Until).Is != "" || line.End != nil:
+		case clock == nil || def.Lapses != "" || values.Get(def.Until).Is != "" || line.End != nil:
 		case c.flow.AwaitsApplicant(line):
-			if k.IsPausable() && k.Deadline().Due.After(c.Now()) { // a missed deadline stays missed
+			if clock.IsPausable() && clock.Deadline().Due.After(c.Now()) { // a missed deadline stays missed
 				c.Deadlines().Pause(def.Name, supplementGround, "")
 			}
-		case isHeldForSupplement(k):
+		case isHeldForSupplement(clock):
 			c.Deadlines().Resume(def.Name)
 			if c.flow.WasIncomplete(values) {
-				c.Deadlines().RedateFrom(k, "补正以后重新起算", c.Now(), k.Deadline().Rule)
+				c.Deadlines().RedateFrom(clock, "补正以后重新起算", c.Now(), clock.Deadline().Rule)
 			}
 		}
 	}
 }
 
-func isHeldForSupplement(k *caserun.Clock) bool {
-	ground, _ := k.HeldFor()
+func isHeldForSupplement(clock *caserun.Clock) bool {
+	ground, _ := clock.HeldFor()
 	return ground == supplementGround
 }

@@ -19,8 +19,8 @@ func (c consentCase) preparePoll() {
 	caserun.OnSignal(c.Case, procedure.SheetSignal, c.second.follow)
 	c.EarlyEnd().SetCleanup(procedure.Cleanup{Poll: true})
 	c.Write("登记表决", pollActivities.PreparePoll, nil, c.pollTerms())
-	c.OnCorrection(func(k caserun.Case, _ procedure.Correction) {
-		k.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
+	c.OnCorrection(func(lane caserun.Case, _ procedure.Correction) {
+		lane.Write("更正表决设定", pollActivities.CorrectPoll, nil, c.pollTerms())
 	})
 }
 
@@ -37,12 +37,12 @@ func (c consentCase) pollTerms() ballot.Terms {
 // requirePollReady returns the option that refuses an answer until the poll meets the answer's precondition (Option.Requires). The
 // API offers answers by the same check. shown points to the start of the roll's display, or is nil.
 func requirePollReady(shown *time.Time) caserun.Option {
-	return caserun.Provided(func(k caserun.Case, stage string, a procedure.Answer) error {
-		option, _ := k.Declared(stage).Option(a)
-		r := ballot.Answering{Number: k.Filing().Case, Stage: stage, Answer: a, Stands: option.Requires}
+	return caserun.Provided(func(c caserun.Case, stage string, a procedure.Answer) error {
+		option, _ := c.Declared(stage).Option(a)
+		r := ballot.Answering{Number: c.Filing().Case, Stage: stage, Answer: a, Stands: option.Requires}
 		if shown != nil {
 			r.Shown = *shown
 		}
-		return k.CheckReady("核对能否办理", pollActivities.ReadyPoll, r)
+		return c.CheckReady("核对能否办理", pollActivities.ReadyPoll, r)
 	})
 }

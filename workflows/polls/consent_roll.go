@@ -63,13 +63,13 @@ func (c consentCase) settleRollObjections(shown *time.Time) procedure.Answer {
 // showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version.
 func (c consentCase) showRoll(corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
-	k := c.StartClock("roll", "清册公示", span, basis)
+	clock := c.StartClock("roll", "清册公示", span, basis)
 	var head procedure.RollHead
 	c.Write("读取清册", pollActivities.RollHead, &head, c.Filing().Case)
 	if !c.IsOver() {
-		c.Show(c.matter.RollNotice(head, k.Deadline().Day), span, basis)
+		c.Show(c.matter.RollNotice(head, clock.Deadline().Day), span, basis)
 	}
-	c.AwaitClock(k, corrected)
+	c.AwaitClock(clock, corrected)
 }
 
 // freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it returns the reason.

@@ -50,8 +50,8 @@ func TestConsent_TheStreetRulesOnAnUpheldObjection(t *testing.T) {
 			require.Equal(t, want.projects, c.Count(procedure.CasePhased))
 			notices := map[string]procedure.Posted{}
 			last := ""
-			for _, n := range wt.All[procedure.Posted](c, procedure.NoticePosted) {
-				notices[n.What], last = n, n.What
+			for _, notice := range wt.All[procedure.Posted](c, procedure.NoticePosted) {
+				notices[notice.What], last = notice, notice.What
 			}
 			require.Equal(t, want.lastNotice, last)
 			require.Contains(t, notices[polling.RulingNotice].Text, want.decision)

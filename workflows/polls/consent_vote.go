@@ -93,22 +93,22 @@ type voteOptions struct {
 // holdVote opens the voting window, waits for its end, extends it once if turnout is too low and v allows that, and closes it. It reports
 // whether paper ballots can still be entered. Ballots never pass through the workflow, so their number does not lengthen its history.
 func (c consentCase) holdVote(v voteOptions) (entering bool) {
-	k, opens := c.startVotingClock(v)
-	if k == nil {
+	clock, opens := c.startVotingClock(v)
+	if clock == nil {
 		return false
 	}
-	k.Fix()
+	clock.Fix()
 	number := c.Filing().Case
-	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: k.Deadline().Due})
-	closes := k.Deadline().Due
+	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: clock.Deadline().Due})
+	closes := clock.Deadline().Due
 	wait := procedure.Waiting{What: procedure.VotingClock, For: "投票", Court: "业主、居民", Outside: true, Until: &closes, Basis: v.basis, Segment: v.segment}
 	c.Await(wait, caserun.Never)
 	if v.extension > 0 && !c.hasTurnoutQuorum() {
-		closes = c.extendVote(k, closes, v)
+		closes = c.extendVote(clock, closes, v)
 		wait.For = "在延长的表决期内投票"
 		c.Await(wait, caserun.Never)
 	}
-	c.StopClock(k)
+	c.StopClock(clock)
 	if !c.UsesNewPath(gate.EntryAfterClose) {
 		c.Write("截止表决", pollActivities.ClosePoll, nil, number)
 		return false
@@ -127,23 +127,23 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
 		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
 	}
-	k := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
-	if k != nil && v.dates != nil {
-		c.Post(procedure.Posted{What: "corrected", Title: "表决时间更正公告", Signed: v.signed, Until: k.Deadline().Day.String(),
-			Text: "公告的表决时间内未能开始表决，现改为即日开始，至 " + k.Deadline().Day.Long() + " 24:00 止。"})
+	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
+	if clock != nil && v.dates != nil {
+		c.Post(procedure.Posted{What: "corrected", Title: "表决时间更正公告", Signed: v.signed, Until: clock.Deadline().Day.String(),
+			Text: "公告的表决时间内未能开始表决，现改为即日开始，至 " + clock.Deadline().Day.Long() + " 24:00 止。"})
 	}
-	return k, c.Now()
+	return clock, c.Now()
 }
 
-// extendVote extends a vote that ends at closes by v.extension days, redates its clock k, posts a notice and returns the new end.
-func (c consentCase) extendVote(k *caserun.Clock, closes time.Time, v voteOptions) time.Time {
+// extendVote extends a vote that ends at closes by v.extension days, redates its clock, posts a notice and returns the new end.
+func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOptions) time.Time {
 	redated := c.UsesNewPath(gate.ExtensionOnItsClock)
 	d := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
 	c.Write("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.Filing().Case, N: 1, Closes: d.Due})
 	last := calendar.DateOf(procedure.LastMoment(d.Due))
 	if redated && !c.IsOver() {
 		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
-		c.Deadlines().SetDeadline(k, d, procedure.Basis{Text: text, Tag: "D"})
+		c.Deadlines().SetDeadline(clock, d, procedure.Basis{Text: text, Tag: "D"})
 	}
 	c.Post(procedure.Posted{What: consent.NoticeExtended, Title: c.matter.NoticeTitle(consent.NoticeExtended), Signed: v.signed, Until: last.String(),
 		Text: fmt.Sprintf("参与表决的人数或面积未达规定比例，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。", v.extension, last.Long())})

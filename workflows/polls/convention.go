@@ -13,11 +13,11 @@ import (
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts convention.Facts
 	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
-	k, err := caserun.Open(ctx, convention.Procedure(), filing, &facts, describe)
+	base, err := caserun.Open(ctx, convention.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := conventionCase{k, &facts}
+	c := conventionCase{base, &facts}
 
 	var outcome procedure.Outcome
 	c.Repeatable(func() { outcome = c.revise() })

@@ -20,11 +20,11 @@ import (
 func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter grant.Facts
 	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := caserun.Open(ctx, grant.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, grant.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := grantCase{Case: k, matter: &matter, grantFunds: &grantFunds{taken: map[int]bool{}}}
+	c := grantCase{Case: base, matter: &matter, grantFunds: &grantFunds{taken: map[int]bool{}}}
 	c.OnCorrection(func(caserun.Case, procedure.Correction) {
 		if c.EarlyEnd().Notice() != nil {
 			c.EarlyEnd().SetNotice(new(matter.Notice(grant.NoticeVoid)))
@@ -78,9 +78,9 @@ func (p *grantFunds) allocate(place int, fen int64) {
 	p.unallocated -= fen
 }
 
-// onLane returns a copy of c that runs on k's lane and shares c's state.
-func (c grantCase) onLane(k caserun.Case) grantCase {
-	c.Case = k
+// onLane returns a copy of c that runs on the lane and shares c's state.
+func (c grantCase) onLane(lane caserun.Case) grantCase {
+	c.Case = lane
 	return c
 }
 
@@ -112,10 +112,10 @@ func (c grantCase) collectProposals() {
 	if c.Decide(grant.Notice) == procedure.Publish {
 		c.postNotice(grant.NoticeCall)
 	}
-	awaitSubmissionDeadline(c.Case, grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(k caserun.Case, end time.Time, moved func() bool) {
-		k.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
+	awaitSubmissionDeadline(c.Case, grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(c caserun.Case, end time.Time, moved func() bool) {
+		c.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
 			Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
-	}, func(k caserun.Case) { c.onLane(k).postNotice(grant.NoticeChange) })
+	}, func(lane caserun.Case) { c.onLane(lane).postNotice(grant.NoticeChange) })
 }
 
 // judgeProposals runs the steps from the screening to the answer that publishes the list, and then returns Publish. It returns Submit
@@ -172,10 +172,10 @@ func (c grantCase) reviewProposals() procedure.Answer {
 	step := func(s procedure.Stage, outdates bool) caserun.ChainLink {
 		return caserun.One(s).Before(func(caserun.Case, bool) { stale = outdates }).After(func(caserun.Case, procedure.Answer) { c.reviewed = true })
 	}
-	decision := caserun.One(grant.Decision).Before(func(k caserun.Case, _ bool) {
-		if stale && k.UsesNewPath(gate.NewGrantListAfterReview) {
+	decision := caserun.One(grant.Decision).Before(func(c caserun.Case, _ bool) {
+		if stale && c.UsesNewPath(gate.NewGrantListAfterReview) {
 			stale = false
-			k.Decide(grant.Selection)
+			c.Decide(grant.Selection)
 		}
 	})
 	return c.Chain(step(grant.Review, true), step(grant.Selection, false), decision)
@@ -190,7 +190,7 @@ func (c grantCase) runProjects() {
 		if r.Fen > 0 {
 			c.allocate(i+1, r.Fen)
 			child := c.launchProject(i+1, r.Fen, c.clerk)
-			lanes = append(lanes, func(k caserun.Case) { c.onLane(k).followProject(i+1, r.Fen, child) })
+			lanes = append(lanes, func(lane caserun.Case) { c.onLane(lane).followProject(i+1, r.Fen, child) })
 		}
 	}
 	c.Together(lanes...)

@@ -19,11 +19,11 @@ import (
 func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter project.Facts
 	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := caserun.Open(ctx, project.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, project.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := projectCase{Case: k, matter: &matter, paid: new(int64)}
+	c := projectCase{Case: base, matter: &matter, paid: new(int64)}
 
 	if c.Decide(project.Agreement) == purchase.Declined {
 		c.Links().DemandAtEnd(purchase.Next)
@@ -116,8 +116,8 @@ func (c projectCase) balance() int64 {
 func (c projectCase) settleAccounts() (back int64, returned bool) {
 	c.Decide(project.Settlement)
 	balance, turned := c.balance(), false
-	c.OnAmendment(project.Restatement, func(k caserun.Case) {
-		if c.balance() != balance && k.UsesNewPath(gate.SettlementIsRestated) {
+	c.OnAmendment(project.Restatement, func(lane caserun.Case) {
+		if c.balance() != balance && lane.UsesNewPath(gate.SettlementIsRestated) {
 			turned = turned || cmp.Compare(c.balance(), 0) != cmp.Compare(balance, 0)
 			balance = c.balance()
 		}

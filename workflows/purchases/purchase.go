@@ -172,8 +172,8 @@ func (c purchaseCase) consultOnNeed() {
 	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, purchase.Hearing)
 	c.Together(
-		func(k caserun.Case) { k.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
-		func(k caserun.Case) { k.Decide(purchase.Voices) })
+		func(c caserun.Case) { c.AwaitDisplay(purchase.NoticeNeed, title, span, purchase.Hearing) },
+		func(c caserun.Case) { c.Decide(purchase.Voices) })
 }
 
 // reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
@@ -182,10 +182,10 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := append([]caserun.ChainLink{caserun.One(purchase.Need), caserun.One(purchase.Funding)}, c.reviews()...)
 	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
-		steps = slices.Insert(steps, afterCounsel, caserun.One(purchase.Publicity).After(func(k caserun.Case, answer procedure.Answer) {
+		steps = slices.Insert(steps, afterCounsel, caserun.One(purchase.Publicity).After(func(lane caserun.Case, answer procedure.Answer) {
 			if answer == procedure.Publish {
-				c.intentDay = k.Today()
-				k.Post(c.matter.Notice(purchase.NoticeIntent))
+				c.intentDay = lane.Today()
+				lane.Post(c.matter.Notice(purchase.NoticeIntent))
 			}
 		}))
 	}
@@ -445,7 +445,7 @@ func (c purchaseCase) awaitOffers() bool {
 // open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
 // day and its end. wait must block until end, or until moved reports that the deadline has changed.
 func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
-	wait func(k caserun.Case, end time.Time, moved func() bool), onAmended func(k caserun.Case),
+	wait func(c caserun.Case, end time.Time, moved func() bool), onAmended func(c caserun.Case),
 ) {
 	lastDay := func() calendar.Date {
 		day, _ := deadline()

@@ -54,10 +54,10 @@ func (c purchaseCase) resumeTender() {
 // registerRestatementNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
 func (c purchaseCase) registerRestatementNotices() {
 	published := c.matter.Corrected
-	c.OnAmendment(purchase.Restatement, func(k caserun.Case) {
+	c.OnAmendment(purchase.Restatement, func(lane caserun.Case) {
 		if c.matter.Corrected > published {
 			published = c.matter.Corrected
-			c.onLane(k).postNotice(purchase.NoticeCorrected)
+			c.onLane(lane).postNotice(purchase.NoticeCorrected)
 		}
 	})
 }

@@ -31,22 +31,22 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.Links().OnDemand(purchase.Awarded, func(string) { awarded = true })
 	ended := func() bool { return opened && !slices.ContainsFunc(c.Links().Children(), isRunningLot) }
-	c.Together(func(k caserun.Case) {
-		c.onLane(k).passToLots(purchase.Invitation, c.publisher)
+	c.Together(func(lane caserun.Case) {
+		c.onLane(lane).passToLots(purchase.Invitation, c.publisher)
 		opened = true
 		if !ended() {
-			c.onLane(k).awaitOffers()
+			c.onLane(lane).awaitOffers()
 		}
 		closed = true
-		k.Await(procedure.Waiting{What: procedure.WaitChild, For: "各采购包办结", Court: procedure.Time, Outside: true, Segment: purchase.Opening.Segment}, ended)
-	}, func(k caserun.Case) {
-		c.onLane(k).forwardRemedies(ended)
-	}, func(k caserun.Case) {
-		k.WaitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
+		lane.Await(procedure.Waiting{What: procedure.WaitChild, For: "各采购包办结", Court: procedure.Time, Outside: true, Segment: purchase.Opening.Segment}, ended)
+	}, func(lane caserun.Case) {
+		c.onLane(lane).forwardRemedies(ended)
+	}, func(lane caserun.Case) {
+		lane.WaitUntil(nil, "采购包成交", func() bool { return awarded || ended() })
 		if awarded {
 			c.EarlyEnd().SetNotice(nil) // that lot goes on, whatever becomes of this case
-			k.MakeIrrevocable()
-			k.SetPhase(procedure.Executing, "已有采购包成交，各包分别签订合同和履约")
+			lane.MakeIrrevocable()
+			lane.SetPhase(procedure.Executing, "已有采购包成交，各包分别签订合同和履约")
 		} else if ended() && !closed { // every lot was withdrawn while offers could still come
 			state, result := c.lotsOutcome()
 			c.End(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine)

@@ -22,12 +22,12 @@ type remedyCase struct {
 // openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
 	var matter remedy.Facts
-	k, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts { return caserun.Facts{Title: matter.Title} })
+	c, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts { return caserun.Facts{Title: matter.Title} })
 	if err != nil {
 		return remedyCase{}, err
 	}
-	k.OnCorrection(func(k caserun.Case, made procedure.Correction) { remedyCase{k, &matter}.followCorrection(made) })
-	return remedyCase{k, &matter}, nil
+	c.OnCorrection(func(c caserun.Case, made procedure.Correction) { remedyCase{c, &matter}.followCorrection(made) })
+	return remedyCase{c, &matter}, nil
 }
 
 // followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the letter's receipt.
@@ -38,8 +38,8 @@ func (c remedyCase) followCorrection(made procedure.Correction) {
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}
-	if k := c.RunningClock(remedy.DecisionClock); k != nil {
-		c.Deadlines().RedateFrom(k, "更正", c.matter.Received.Start(), k.Deadline().Rule)
+	if clock := c.RunningClock(remedy.DecisionClock); clock != nil {
+		c.Deadlines().RedateFrom(clock, "更正", c.matter.Received.Start(), clock.Deadline().Rule)
 	}
 	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
 		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day
@@ -161,5 +161,5 @@ func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
 func (c remedyCase) suspendPurchase() {
 	c.Links().Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
-	c.Deadlines().Watch(c.Deadlines().StartClockFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(k caserun.Case) { k.Links().Join(false) })
+	c.Deadlines().Watch(c.Deadlines().StartClockFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(c caserun.Case) { c.Links().Join(false) })
 }

@@ -16,10 +16,10 @@ func (c purchaseCase) serveAndOfferRenewal() {
 		return
 	}
 	served := false
-	c.Together(func(k caserun.Case) {
-		c.onLane(k).acceptAndPayParts()
+	c.Together(func(lane caserun.Case) {
+		c.onLane(lane).acceptAndPayParts()
 		served = true
-	}, func(k caserun.Case) { c.onLane(k).offerRenewal(func() bool { return served }) })
+	}, func(lane caserun.Case) { c.onLane(lane).offerRenewal(func() bool { return served }) })
 }
 
 // offerRenewal asks before the year ends whether to renew, and opens the renewal's case. It asks again if that cannot be opened, or

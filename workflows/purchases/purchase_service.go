@@ -28,11 +28,11 @@ func (c purchaseCase) performContract() bool {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
-	lanes := []func(caserun.Case){func(k caserun.Case) {
+	lanes := []func(caserun.Case){func(lane caserun.Case) {
 		begin := func() time.Time { return c.matter.From.Start() }
-		c.onLane(k).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
-		if stands() && k.UsesNewPath(gate.ServiceBeginsBesideDuties) {
-			c.onLane(k).runService()
+		c.onLane(lane).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
+		if stands() && lane.UsesNewPath(gate.ServiceBeginsBesideDuties) {
+			c.onLane(lane).runService()
 		}
 	}}
 	var until []caserun.Option
@@ -40,12 +40,12 @@ func (c purchaseCase) performContract() bool {
 		until = append(until, caserun.Until(func() bool { return c.pendingRuling() != nil }))
 	}
 	for _, s := range duties {
-		lanes = append(lanes, func(k caserun.Case) {
-			switch answer := k.Decide(s, append(c.onLane(k).dueFromSigning(s), until...)...); {
+		lanes = append(lanes, func(lane caserun.Case) {
+			switch answer := lane.Decide(s, append(c.onLane(lane).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
-				c.onLane(k).postNotice(purchase.NoticeContract)
+				c.onLane(lane).postNotice(purchase.NoticeContract)
 				if mustFile && !c.matter.Has(purchase.FilingByTask) {
-					c.onLane(k).fileContract()
+					c.onLane(lane).fileContract()
 				}
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
 				c.depositHeld = true
@@ -140,20 +140,20 @@ func (c purchaseCase) settleTermination() {
 		return
 	}
 	c.SetPhase(procedure.Executing, "合同已解除，办理公告和结算")
-	decide := func(k caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
-		return k.Decide(s, append(c.onLane(k).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
+	decide := func(lane caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+		return lane.Decide(s, append(c.onLane(lane).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}
 	var lanes []func(caserun.Case)
 	if c.matter.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
-		lanes = append(lanes, func(k caserun.Case) {
-			if decide(k, purchase.TerminationNotice) == procedure.Publish {
-				c.onLane(k).postNotice(purchase.NoticeTerminated)
+		lanes = append(lanes, func(lane caserun.Case) {
+			if decide(lane, purchase.TerminationNotice) == procedure.Publish {
+				c.onLane(lane).postNotice(purchase.NoticeTerminated)
 			}
 		})
 	}
-	lanes = append(lanes, func(k caserun.Case) { decide(k, purchase.FinalAccount, withCashier(c.matter)) })
+	lanes = append(lanes, func(lane caserun.Case) { decide(lane, purchase.FinalAccount, withCashier(c.matter)) })
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
-		lanes = append(lanes, func(k caserun.Case) { decide(k, purchase.TerminationFiling) })
+		lanes = append(lanes, func(c caserun.Case) { decide(c, purchase.TerminationFiling) })
 	}
 	c.Together(lanes...)
 }

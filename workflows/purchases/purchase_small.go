@@ -18,13 +18,13 @@ import (
 func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter small.Facts
 	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	k, err := caserun.Open(ctx, small.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, small.Procedure(), filing, &matter, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := smallCase{Case: k, matter: &matter, smallProgress: &smallProgress{}}
-	c.OnCorrection(func(k caserun.Case, made procedure.Correction) {
-		smallCase{Case: k, matter: c.matter, smallProgress: c.smallProgress}.followCorrection(made)
+	c := smallCase{Case: base, matter: &matter, smallProgress: &smallProgress{}}
+	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) {
+		smallCase{Case: lane, matter: c.matter, smallProgress: c.smallProgress}.followCorrection(made)
 	})
 
 	answer := c.runApplication()

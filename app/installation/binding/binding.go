@@ -47,17 +47,17 @@ const (
 const sampleSize = 20
 
 // Relate compares a sample of the engine's cases with the database's, and returns Own, Foreign, Empty or Unused.
-func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation, error) {
+func Relate(ctx context.Context, s *stores.Store, insp *engine.Inspector) (Relation, error) {
 	recorded, err := s.LastChanged(ctx, sampleSize)
 	if err != nil {
 		return Unused, err
 	}
 	var running []record.Opened
-	if err := m.EachOpen(ctx, func(o record.Opened) { running = append(running, o) }); err != nil {
+	if err := insp.EachOpen(ctx, func(o record.Opened) { running = append(running, o) }); err != nil {
 		return Unused, err
 	}
 	if len(running) == 0 { // closed cases identify it too
-		closed, err := m.BegunSince(ctx, time.Unix(0, 0))
+		closed, err := insp.BegunSince(ctx, time.Unix(0, 0))
 		if err != nil {
 			return Unused, err
 		}
@@ -66,7 +66,7 @@ func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation
 		}
 	}
 	for _, o := range append(recorded, running[max(0, len(running)-sampleSize):]...) { // the engine lists its oldest last
-		id, err := m.FiledBy(ctx, o.Case)
+		id, err := insp.FiledBy(ctx, o.Case)
 		if err != nil {
 			return Unused, err
 		}
@@ -87,15 +87,15 @@ func Relate(ctx context.Context, s *stores.Store, m *engine.Inspector) (Relation
 }
 
 // Check returns the engine's identity, and ErrWrongEngine if the engine does not belong to the database. It changes nothing.
-func Check(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Inspector) (id string, err error) {
-	if id, err = m.Identity(ctx); err != nil {
+func Check(ctx context.Context, cfg config.Config, s *stores.Store, insp *engine.Inspector) (id string, err error) {
+	if id, err = insp.Identity(ctx); err != nil {
 		return "", err
 	}
 	kept, bound, err := s.Setting(ctx, EngineSetting)
 	if err != nil || kept == id {
 		return id, err
 	}
-	r, err := Relate(ctx, s, m)
+	r, err := Relate(ctx, s, insp)
 	if err != nil || (!bound && (r == Unused || r == Own)) { // a new database, or one of an earlier release
 		return id, err
 	}
@@ -127,15 +127,15 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 }
 
 // Bind refuses an engine that does not belong to the database. If the database has no engine yet, it stores this one's identity.
-func Bind(ctx context.Context, cfg config.Config, s *stores.Store, m *engine.Inspector) error {
-	id, err := Check(ctx, cfg, s, m)
+func Bind(ctx context.Context, cfg config.Config, s *stores.Store, insp *engine.Inspector) error {
+	id, err := Check(ctx, cfg, s, insp)
 	if err != nil {
 		return err
 	}
 	if kept, err := s.InitSetting(ctx, EngineSetting, id); err != nil || kept == id {
 		return err
 	}
-	_, err = Check(ctx, cfg, s, m) // a program with another engine was faster
+	_, err = Check(ctx, cfg, s, insp) // a program with another engine was faster
 	return err
 }
 

@@ -63,11 +63,11 @@ func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	v, c.err = (&activities.Activities{Lists: c.store}).NumberList(c.ctx, activities.ListRequest{District: c.kase.District, Year: day.Year, Key: c.kase.Number + "#closed"})
 	p := procedure.Published{District: cmp.Or(v.District, c.kase.District), Version: v.Version, Base: v.Base, Why: why, Changes: changes}
 	c.addEvent(procedure.ListPublished, procedure.SystemEngine, p)
-	n := p.Notice(day)
-	n.Notice = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq())
-	n.From = c.at
-	n.District = v.District
-	c.addEvent(procedure.NoticePosted, procedure.SystemEngine, n)
+	notice := p.Notice(day)
+	notice.Notice = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq())
+	notice.From = c.at
+	notice.District = v.District
+	c.addEvent(procedure.NoticePosted, procedure.SystemEngine, notice)
 }
 
 // Enter adds the event that writes a row to a register.

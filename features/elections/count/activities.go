@@ -100,16 +100,16 @@ func (j Judged) OrganisersWarning() string {
 }
 
 // OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its sheets can be entered.
-func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
+func (a *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	ctx = o.AsOf.Context(ctx)
-	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
+	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return err
 	}
 	if len(ballots) > 0 && ballots[len(ballots)-1].N >= o.N {
 		return nil // a repeated call
 	}
-	e, stations, err := c.loadElection(ctx, o.Number, o.Figures)
+	e, stations, err := a.loadElection(ctx, o.Number, o.Figures)
 	if err != nil {
 		return err
 	}
@@ -118,27 +118,27 @@ func (c *Activities) OpenBallot(ctx context.Context, o Opening) error {
 		return fmt.Errorf("%s: %w", o.Number, err)
 	}
 	b.Day, b.Unreturned = o.Day, o.Figures[UnreturnedFigure]
-	if b.Closes, err = c.closingTime(ctx, o.Number, o.Day); err != nil {
+	if b.Closes, err = a.closingTime(ctx, o.Number, o.Day); err != nil {
 		return err
 	}
-	return c.Store.OpenBallot(ctx, o.Number, b)
+	return a.Store.OpenBallot(ctx, o.Number, b)
 }
 
 // loadCase returns the hooks of a case's procedure, and its form.
-func (c *Activities) loadCase(ctx context.Context, number string) (electing.Hooks, []byte, error) {
-	filed, err := c.Filed(ctx, number)
+func (a *Activities) loadCase(ctx context.Context, number string) (electing.Hooks, []byte, error) {
+	filed, err := a.Filed(ctx, number)
 	if err != nil {
 		return electing.Hooks{}, nil, err
 	}
 	if filed == nil {
 		return electing.Hooks{}, nil, fmt.Errorf("there is no case %s", number)
 	}
-	return c.Hooks[filed.Kind], filed.Form, nil
+	return a.Hooks[filed.Kind], filed.Form, nil
 }
 
 // findUnlistedWinners returns the winners so far whose eligibility the voters' roll puts in doubt.
-func (c *Activities) findUnlistedWinners(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
-	hooks, form, err := c.loadCase(ctx, number)
+func (a *Activities) findUnlistedWinners(ctx context.Context, number string, seated []rules.Seated) ([]string, error) {
+	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil || hooks.Unlisted == nil {
 		return nil, err
 	}
@@ -146,8 +146,8 @@ func (c *Activities) findUnlistedWinners(ctx context.Context, number string, sea
 }
 
 // listDisqualified returns the people of a case whom the street has disqualified.
-func (c *Activities) listDisqualified(ctx context.Context, number string) ([]string, error) {
-	hooks, form, err := c.loadCase(ctx, number)
+func (a *Activities) listDisqualified(ctx context.Context, number string) ([]string, error) {
+	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil || hooks.Disqualified == nil {
 		return nil, err
 	}
@@ -155,8 +155,8 @@ func (c *Activities) listDisqualified(ctx context.Context, number string) ([]str
 }
 
 // loadElection reads the election's terms and stations from a case's form and legal figures. A settled roll overrides the voter count.
-func (c *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
-	hooks, form, err := c.loadCase(ctx, number)
+func (a *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
+	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err
 	}
@@ -170,7 +170,7 @@ func (c *Activities) loadElection(ctx context.Context, number string, figures ma
 	if err := hooks.MarkStruck(ctx, number, form, stations); err != nil {
 		return e, stations, err
 	}
-	voters, err := c.Voters(ctx, number)
+	voters, err := a.Voters(ctx, number)
 	if voters > 0 {
 		e.Voters = voters
 	}
@@ -178,8 +178,8 @@ func (c *Activities) loadElection(ctx context.Context, number string, figures ma
 }
 
 // ReadyBallot returns why a count cannot end yet, or the zero value if it can.
-func (c *Activities) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
-	return procedure.AsBlockReason(Ready(ctx, c.Store, number))
+func (a *Activities) ReadyBallot(ctx context.Context, number string) (procedure.BlockReason, error) {
+	return procedure.AsBlockReason(Ready(ctx, a.Store, number))
 }
 
 // Ready returns a refusal if a case has no ballot, or if its last ballot fails CheckReady. Both the API and the workflow use it.
@@ -201,9 +201,9 @@ func Ready(ctx context.Context, r Reader, number string) error {
 
 // CountBallot counts ballot o.N and stores the result. If the sheets are not ready, it returns the reason in j.Why instead. If their sum
 // is impossible, it also sets them aside to be entered again. It may be called again after a winner's election has become void.
-func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
+func (a *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
-	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
+	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return j, err
 	}
@@ -211,15 +211,15 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if at < 0 {
 		return j, fmt.Errorf("there is no ballot %d of %s", o.N, o.Number)
 	}
-	sheets, err := c.Store.CountSheets(ctx, o.Number, o.N)
+	sheets, err := a.Store.CountSheets(ctx, o.Number, o.N)
 	if err != nil {
 		return j, err
 	}
-	now, _, err := c.loadElection(ctx, o.Number, o.Figures) // the current form says who is barred or retired
+	now, _, err := a.loadElection(ctx, o.Number, o.Figures) // the current form says who is barred or retired
 	if err != nil {
 		return j, err
 	}
-	disqualified, err := c.listDisqualified(ctx, o.Number)
+	disqualified, err := a.listDisqualified(ctx, o.Number)
 	if err != nil {
 		return j, err
 	}
@@ -228,13 +228,13 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
 	h, err := procedure.AsBlockReason(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
-		err = c.Store.ReopenSheets(ctx, o.Number, o.N, ballots[at].Round)
+		err = a.Store.ReopenSheets(ctx, o.Number, o.N, ballots[at].Round)
 	}
 	j.Why = h.Why
 	if err != nil || j.Why != "" {
 		return j, err
 	}
-	r.At = c.Now()
+	r.At = a.Now()
 	r.Day = ballots[at].Day
 	r.Announced = announced
 	if last := ballots[at].LastDay(); last != r.Day {
@@ -243,7 +243,7 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
-	if r.Unlisted, err = c.findUnlistedWinners(ctx, o.Number, r.Result.Seated); err != nil {
+	if r.Unlisted, err = a.findUnlistedWinners(ctx, o.Number, r.Result.Seated); err != nil {
 		return j, err
 	}
 	j.Counted = r.summary(ballots[at])
@@ -258,18 +258,18 @@ func (c *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	}
 	j.Voided, j.ClosedTooEarly = r.Voided, tooEarly
 	j.DroppedMayDecide = len(r.Void) > 0 && r.Voided != electing.VoidHarmless
-	if err := c.compareWriteIns(ctx, o.Number, ballots[at], &r, &j); err != nil {
+	if err := a.compareWriteIns(ctx, o.Number, ballots[at], &r, &j); err != nil {
 		return j, err
 	}
-	if err := c.assessCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
+	if err := a.assessCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
 		return j, err
 	}
-	return j, c.Store.SettleBallot(ctx, o.Number, o.N, &r)
+	return j, a.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 
 // RecountBallot drops ballot n's result and sets aside the sheets that the witness has chosen, or all, to be entered again.
-func (c *Activities) RecountBallot(ctx context.Context, number string, n int) error {
-	return c.Store.SettleBallot(ctx, number, n, nil)
+func (a *Activities) RecountBallot(ctx context.Context, number string, n int) error {
+	return a.Store.SettleBallot(ctx, number, n, nil)
 }
 
 // Counted returns the summary of a counted ballot.

@@ -22,7 +22,7 @@ func (b Ballot) nextRunners(r Result) []rules.Runners {
 
 // assessCandidates sets r.Runners to the runners-up, j.Changed if a revised result differs from the earlier one in b.Result, j.Short if
 // the second ballot would lack candidates, and j.Unvetted to the number of winners not vetted. list holds the current candidates.
-func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
+func (a *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
 	r.Runners = b.nextRunners(*r)
 	if old := b.Result; old != nil && o.Revised {
 		j.Changed = old.Result.String() != r.Result.String() || !slices.Equal(old.Result.Seated, r.Result.Seated)
@@ -31,7 +31,7 @@ func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, 
 		next := rules.Election{Contests: r.Open, Runners: r.Runners, Seated: r.Result.Seated, Women: r.Women, Barred: r.Barred}.Refill(list)
 		j.TooFewCandidates = j.TooFewCandidates || slices.ContainsFunc(next.Contests, rules.Contest.Short)
 	}
-	hooks, form, err := c.loadCase(ctx, o.Number)
+	hooks, form, err := a.loadCase(ctx, o.Number)
 	if err != nil || hooks.Unvetted == nil {
 		return err
 	}
@@ -42,8 +42,8 @@ func (c *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, 
 
 // compareWriteIns notes in r and j the elected write-ins who are on the election committee, and the other write-ins
 // with votes who are not on the voters' roll. For the elected who are not on it, see Result.Unlisted.
-func (c *Activities) compareWriteIns(ctx context.Context, number string, b Ballot, r *Result, j *Judged) error {
-	hooks, form, err := c.loadCase(ctx, number)
+func (a *Activities) compareWriteIns(ctx context.Context, number string, b Ballot, r *Result, j *Judged) error {
+	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil || hooks.Organisers == nil {
 		return err
 	}
@@ -72,6 +72,6 @@ func electedNames(seated []rules.Seated) []string {
 }
 
 // CancelBallot deletes ballot n unless it has a handout or a sheet, so that it can reopen with other candidates. It reports if n is gone.
-func (c *Activities) CancelBallot(ctx context.Context, number string, n int) (bool, error) {
-	return c.Store.CancelBallot(ctx, number, n)
+func (a *Activities) CancelBallot(ctx context.Context, number string, n int) (bool, error) {
+	return a.Store.CancelBallot(ctx, number, n)
 }

@@ -24,13 +24,13 @@ func FindDirectorOffice(ballots []Ballot) (office electing.Office, isSettled boo
 
 // IsChairAwaited reports whether a community's director post is vacant, or has a holder whom the election's result
 // does not allow. A former director who still holds it would get the new committee's tasks too.
-func (c *Activities) IsChairAwaited(ctx context.Context, number, community string) (bool, error) {
-	ballots, err := c.Store.ElectionBallots(ctx, number)
+func (a *Activities) IsChairAwaited(ctx context.Context, number, community string) (bool, error) {
+	ballots, err := a.Store.ElectionBallots(ctx, number)
 	if err != nil {
 		return false, err
 	}
 	office, isSettled := FindDirectorOffice(ballots)
-	directors, err := c.Directors(ctx, community)
+	directors, err := a.Directors(ctx, community)
 	mustLeave := func(p procedure.Person) bool { return !office.MayBeHeldBy(p) }
 	return isSettled && (len(directors) == 0 || slices.ContainsFunc(directors, mustLeave)), err
 }

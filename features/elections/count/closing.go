@@ -151,8 +151,8 @@ func (b Ballot) ClosesAt() time.Time {
 }
 
 // closingTime returns when the polls of a case close on a day. It is zero where the published hours cannot be read.
-func (c *Activities) closingTime(ctx context.Context, number string, day calendar.Date) (time.Time, error) {
-	hooks, form, err := c.loadCase(ctx, number)
+func (a *Activities) closingTime(ctx context.Context, number string, day calendar.Date) (time.Time, error) {
+	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil || hooks.Hours == nil {
 		return time.Time{}, err
 	}

@@ -46,12 +46,12 @@ func (r Result) outcome() string {
 }
 
 // ReopenBallot drops ballot n's result, has all its sheets entered again, and holds back the later ballots.
-func (c *Activities) ReopenBallot(ctx context.Context, number string, n int) error {
-	all, err := c.Store.AllBallots(ctx, number)
+func (a *Activities) ReopenBallot(ctx context.Context, number string, n int) error {
+	all, err := a.Store.AllBallots(ctx, number)
 	if err != nil {
 		return err
 	}
-	return c.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
+	return a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
 		if b.Result != nil { // otherwise this is a repeated call
 			b.Reopened = &Reopening{Outcome: b.Result.outcome(), Skips: b.Skips, Announced: b.Result.announcement()}
 			b.Result, b.Round, b.Skips = nil, b.Round+1, all[len(all)-1].N-n
@@ -61,8 +61,8 @@ func (c *Activities) ReopenBallot(ctx context.Context, number string, n int) err
 }
 
 // RestoreLaterBallots lets the ballots after n stand again, and returns true, if the recount of n has left its outcome as it was.
-func (c *Activities) RestoreLaterBallots(ctx context.Context, number string, n int) (stand bool, err error) {
-	err = c.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
+func (a *Activities) RestoreLaterBallots(ctx context.Context, number string, n int) (stand bool, err error) {
+	err = a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
 		stand = b.Result != nil && b.Reopened != nil && b.Result.outcome() == b.Reopened.Outcome
 		if stand {
 			b.Skips = b.Reopened.Skips
@@ -74,12 +74,12 @@ func (c *Activities) RestoreLaterBallots(ctx context.Context, number string, n i
 
 // CorrectBallots applies the case's latest correction to its ballots. All get the right spelling of names. Those that are still to be
 // counted get the right number of voters, women, relatives, mobile boxes and closing time too.
-func (c *Activities) CorrectBallots(ctx context.Context, number string, figures map[string]int64) error {
-	hooks, _, err := c.loadCase(ctx, number)
+func (a *Activities) CorrectBallots(ctx context.Context, number string, figures map[string]int64) error {
+	hooks, _, err := a.loadCase(ctx, number)
 	if err != nil {
 		return err
 	}
-	before, after, err := c.readLastCorrection(ctx, number)
+	before, after, err := a.readLastCorrection(ctx, number)
 	if err != nil {
 		return err
 	}
@@ -95,14 +95,14 @@ func (c *Activities) CorrectBallots(ctx context.Context, number string, figures 
 	if err := hooks.MarkStruck(ctx, number, after, is.stations); err != nil {
 		return err
 	}
-	all, err := c.Store.AllBallots(ctx, number)
+	all, err := a.Store.AllBallots(ctx, number)
 	if err != nil {
 		return err
 	}
 	counting := false // the ballots after one that is being counted again are evaluated again too
 	for _, b := range all {
 		counting = counting || b.Result == nil
-		err := c.Store.ChangeBallot(ctx, number, b.N, func(b *Ballot) error {
+		err := a.Store.ChangeBallot(ctx, number, b.N, func(b *Ballot) error {
 			err := b.respell(patch)
 			if counting {
 				b.correctTerms(was, is)
@@ -117,8 +117,8 @@ func (c *Activities) CorrectBallots(ctx context.Context, number string, figures 
 }
 
 // readLastCorrection returns the forms before and after the latest correction of a case.
-func (c *Activities) readLastCorrection(ctx context.Context, number string) (before, after json.RawMessage, err error) {
-	events, err := c.Events.Events(ctx, number, 0, 0)
+func (a *Activities) readLastCorrection(ctx context.Context, number string) (before, after json.RawMessage, err error) {
+	events, err := a.Events.Events(ctx, number, 0, 0)
 	if err != nil {
 		return nil, nil, err
 	}

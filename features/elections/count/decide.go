@@ -18,13 +18,13 @@ type Deciding struct {
 }
 
 // DecideStations stores a decision about polling stations on ballot d.N, and drops the ballot's unannounced result. It is idempotent.
-func (c *Activities) DecideStations(ctx context.Context, d Deciding) error {
+func (a *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	ctx = d.AsOf.Context(ctx)
-	_, stations, err := c.loadElection(ctx, d.Number, d.Figures)
+	_, stations, err := a.loadElection(ctx, d.Number, d.Figures)
 	if err != nil {
 		return err
 	}
-	return c.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{Decision: d.Decision, ID: d.AsOf.Command, At: c.Now()}, stations)
+	return a.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{Decision: d.Decision, ID: d.AsOf.Command, At: a.Now()}, stations)
 }
 
 // AddIncident appends decision i to b and drops b's result. If i adds a station, stations (those of the case's form) replace b.Stations.

@@ -8,8 +8,8 @@ import (
 )
 
 // CountMembers returns how many members a recall or a departure leaves on its committee.
-func (c *Activities) CountMembers(ctx context.Context, number string) (electing.Remaining, error) {
-	hooks, form, err := c.loadCase(ctx, number)
+func (a *Activities) CountMembers(ctx context.Context, number string) (electing.Remaining, error) {
+	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil {
 		return electing.Remaining{}, err
 	}

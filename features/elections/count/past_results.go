@@ -10,17 +10,17 @@ import (
 )
 
 // PastCountResults lists what CountBallot may have returned in a past call, the likeliest first. It writes nothing.
-func PastCountResults(ctx context.Context, c Activities, call record.PastCall) ([]any, error) {
+func PastCountResults(ctx context.Context, a Activities, call record.PastCall) ([]any, error) {
 	o := call.Args[0].(Opening)
-	c.Store = readOnlyStore{c.Store}
-	ballots, err := c.Store.ElectionBallots(ctx, o.Number)
+	a.Store = readOnlyStore{a.Store}
+	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
 	if err != nil {
 		return nil, err
 	}
 	var j Judged
 	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N })
 	if at >= 0 && ballots[at].Result != nil {
-		if j, err = c.CountBallot(ctx, o); err != nil {
+		if j, err = a.CountBallot(ctx, o); err != nil {
 			return nil, err
 		}
 		short := j.TooFewCandidates
@@ -53,8 +53,8 @@ func (readOnlyStore) SettleBallot(context.Context, string, int, *Result) error {
 func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error     { return nil }
 
 // PastMemberCounts lists what a past CountMembers call may have returned: today's count, no members, or a full committee.
-func PastMemberCounts(ctx context.Context, c *Activities, call record.PastCall) ([]any, error) {
+func PastMemberCounts(ctx context.Context, a *Activities, call record.PastCall) ([]any, error) {
 	const fullCommittee = 9
-	today, err := c.CountMembers(ctx, call.Args[0].(string))
+	today, err := a.CountMembers(ctx, call.Args[0].(string))
 	return []any{today, electing.Remaining{Known: true}, electing.Remaining{Known: true, Members: fullCommittee}}, err
 }

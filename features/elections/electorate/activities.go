@@ -13,19 +13,19 @@ import (
 type Activities struct{ Store Store }
 
 // ReadyElectorate returns why a case's roll cannot be made final yet, or the zero value if it can.
-func (c *Activities) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
-	return procedure.AsBlockReason(Ready(ctx, c.Store, number, p))
+func (a *Activities) ReadyElectorate(ctx context.Context, number string, p Place) (procedure.BlockReason, error) {
+	return procedure.AsBlockReason(Ready(ctx, a.Store, number, p))
 }
 
 // SettleElectorate finalizes the newest version of a roll.
-func (c *Activities) SettleElectorate(ctx context.Context, number string) error {
-	_, err := c.Store.SettleElectorate(ctx, number)
+func (a *Activities) SettleElectorate(ctx context.Context, number string) error {
+	_, err := a.Store.SettleElectorate(ctx, number)
 	return err
 }
 
 // ReopenElectorate reopens a settled roll for verification.
-func (c *Activities) ReopenElectorate(ctx context.Context, number string) error {
-	return c.Store.ReopenElectorate(ctx, number)
+func (a *Activities) ReopenElectorate(ctx context.Context, number string) error {
+	return a.Store.ReopenElectorate(ctx, number)
 }
 
 // Changes compares a roll with the one that was published.
@@ -36,8 +36,8 @@ type Changes struct {
 
 // ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication. published and voters
 // are the time of that publication and the number of voters in it. Without a stored roll it returns the zero value.
-func (c *Activities) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
-	versions, err := c.Store.ElectorateVersions(ctx, number)
+func (a *Activities) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
+	versions, err := a.Store.ElectorateVersions(ctx, number)
 	if err != nil || len(versions) == 0 {
 		return Changes{}, err
 	}
@@ -47,35 +47,35 @@ func (c *Activities) ElectorateChanges(ctx context.Context, number string, publi
 
 // IsElectorateUnchallenged reports whether a case has a stored roll that can be made final as it was published: nobody has objected to
 // it since, it is not corrected, and nobody is on another roll. published and voters are as for ElectorateChanges.
-func (c *Activities) IsElectorateUnchallenged(ctx context.Context, number string, p Place, published time.Time, voters int64) (bool, error) {
-	changes, err := c.ElectorateChanges(ctx, number, published, voters)
+func (a *Activities) IsElectorateUnchallenged(ctx context.Context, number string, p Place, published time.Time, voters int64) (bool, error) {
+	changes, err := a.ElectorateChanges(ctx, number, published, voters)
 	if err != nil || changes.Voters == 0 || changes.Corrected {
 		return false, err
 	}
-	objections, err := c.Store.RollObjections(ctx, number)
-	if err != nil || slices.ContainsFunc(objections, func(a Appeal) bool { return !a.At.Before(published) }) {
+	objections, err := a.Store.RollObjections(ctx, number)
+	if err != nil || slices.ContainsFunc(objections, func(appeal Appeal) bool { return !appeal.At.Before(published) }) {
 		return false, err
 	}
-	blocked, err := c.ReadyElectorate(ctx, number, p)
+	blocked, err := a.ReadyElectorate(ctx, number, p)
 	return blocked.Why == "", err
 }
 
 // CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters keep
 // their numbers. It does nothing if the void election has no stored roll.
-func (c *Activities) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
-	versions, err := c.Store.ElectorateVersions(ctx, to)
+func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
+	versions, err := a.Store.ElectorateVersions(ctx, to)
 	if err != nil {
 		return err
 	}
 	if len(versions) == 0 {
-		voters, err := AllVoters(ctx, c.Store, from)
+		voters, err := AllVoters(ctx, a.Store, from)
 		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
 			return err
 		}
-		_, err = c.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at})
+		_, err = a.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at})
 		if err != nil {
 			return err
 		}
 	}
-	return c.SettleElectorate(ctx, to)
+	return a.SettleElectorate(ctx, to)
 }

@@ -170,16 +170,16 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 		rows = append(rows, termRow{Community: community, Ends: e.Ends.String(), Entered: e.On.String(), ByName: e.By})
 	}
 	slices.SortFunc(rows, byCommunity)
-	err := w.db.Script(ctx, func(c *db.Script) error {
-		auditEntries, err := termAuditEntries(c.TX, rows)
+	err := w.db.Script(ctx, func(script *db.Script) error {
+		auditEntries, err := termAuditEntries(script.TX, rows)
 		if err != nil {
 			return err
 		}
-		if err := putTerms(c, rows, "ends", "entered", "by_name"); err != nil {
+		if err := putTerms(script, rows, "ends", "entered", "by_name"); err != nil {
 			return err
 		}
 		for _, d := range auditEntries {
-			if err := core.Audit(c.TX, d); err != nil {
+			if err := core.Audit(script.TX, d); err != nil {
 				return err
 			}
 		}
@@ -230,20 +230,20 @@ func (w *Writer) RemindTerms(ctx context.Context, today calendar.Date, list []no
 		}
 	}
 	slices.SortFunc(rows, byCommunity)
-	return w.db.Script(ctx, func(c *db.Script) error {
-		if err := putTerms(c, rows, "told"); err != nil {
+	return w.db.Script(ctx, func(script *db.Script) error {
+		if err := putTerms(script, rows, "told"); err != nil {
 			return fmt.Errorf("keep who was reminded: %w", err)
 		}
-		return core.Enqueue(c, list)
+		return core.Enqueue(script, list)
 	})
 }
 
 // putTerms upserts rows, changing only the named columns of existing ones.
-func putTerms(c *db.Script, rows []termRow, columns ...string) error {
+func putTerms(script *db.Script, rows []termRow, columns ...string) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	return c.TX.Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "community"}}, DoUpdates: clause.AssignmentColumns(columns)}).
+	return script.TX.Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "community"}}, DoUpdates: clause.AssignmentColumns(columns)}).
 		CreateInBatches(rows, 500).Error
 }
 

@@ -120,19 +120,19 @@ func splitRefusal(err error) (why string, other error) {
 }
 
 // PreparePoll creates the poll of a case.
-func (c *Activities) PreparePoll(ctx context.Context, t Terms) error {
-	return c.Store.PreparePoll(ctx, t)
+func (a *Activities) PreparePoll(ctx context.Context, t Terms) error {
+	return a.Store.PreparePoll(ctx, t)
 }
 
 // CorrectPoll gives a poll the terms of its corrected case.
-func (c *Activities) CorrectPoll(ctx context.Context, t Terms) error {
-	return c.Store.CorrectPoll(ctx, t)
+func (a *Activities) CorrectPoll(ctx context.Context, t Terms) error {
+	return a.Store.CorrectPoll(ctx, t)
 }
 
 // FreezeRoll makes the newest version of the roll final, and stores its voters and the digests of their voting codes. A refusal
 // is returned in Why.
-func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
-	f, err := c.ensureFrozen(ctx, number)
+func (a *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
+	f, err := a.ensureFrozen(ctx, number)
 	if err != nil {
 		f = Frozen{}
 		f.Why, err = splitRefusal(err)
@@ -141,20 +141,20 @@ func (c *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, err
 }
 
 // ensureFrozen freezes the newest roll unless the poll is frozen already, and returns the roll's summary.
-func (c *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, error) {
-	p, err := c.Store.Poll(ctx, number)
+func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, error) {
+	p, err := a.Store.Poll(ctx, number)
 	if err != nil {
 		return Frozen{}, err
 	}
-	v, err := newestRoll(ctx, c.Store, number)
+	v, err := newestRoll(ctx, a.Store, number)
 	if err != nil {
 		return Frozen{}, err
 	}
 	if !p.Frozen {
-		if err := c.freeze(ctx, p, v); err != nil {
+		if err := a.freeze(ctx, p, v); err != nil {
 			return Frozen{}, err
 		}
-		if p, err = c.Store.Poll(ctx, number); err != nil {
+		if p, err = a.Store.Poll(ctx, number); err != nil {
 			return Frozen{}, err
 		}
 	}
@@ -162,19 +162,19 @@ func (c *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 }
 
 // freeze groups the lines of a roll version into voters, and stores them with the digests of their codes.
-func (c *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
-	c.freezing.Lock()
-	defer c.freezing.Unlock()
-	secret, err := c.Secret.Of(ctx, p.Number)
+func (a *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
+	a.freezing.Lock()
+	defer a.freezing.Unlock()
+	secret, err := a.Secret.Of(ctx, p.Number)
 	if err != nil {
 		return err
 	}
-	codeSecret, err := c.Secret.OfRoll(ctx, p.Number, v.Fingerprint)
+	codeSecret, err := a.Secret.OfRoll(ctx, p.Number, v.Fingerprint)
 	if err != nil {
 		return err
 	}
-	return c.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
-		roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, c.Store, p.Number, v.Version), v.Lines, p.Options)
+	return a.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
+		roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, a.Store, p.Number, v.Version), v.Lines, p.Options)
 		if err != nil {
 			yield(Voter{}, err)
 			return
@@ -208,24 +208,24 @@ func iterateRollLines(ctx context.Context, r Reader, number string, version int)
 }
 
 // ReadyPoll checks the precondition of a task's answer, and returns why the answer is blocked, or the zero BlockReason if it is not.
-func (c *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
-	return procedure.AsBlockReason(CheckPrecondition(ctx, c.Store, r.Number, r.Stands, r.Shown))
+func (a *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
+	return procedure.AsBlockReason(CheckPrecondition(ctx, a.Store, r.Number, r.Stands, r.Shown))
 }
 
 // RollHead returns the summary of the newest roll for its notice.
-func (c *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
-	v, err := newestRoll(ctx, c.Store, number)
+func (a *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
+	v, err := newestRoll(ctx, a.Store, number)
 	return v.Head(), err
 }
 
 // DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with Poll.Disclosure, which
 // cannot change once the window is stored.
-func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
-	cal, err := c.Calendar(ctx)
+func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
+	cal, err := a.Calendar(ctx)
 	if err != nil {
 		return Dated{}, err
 	}
-	p, err := c.Store.Poll(ctx, r.Number)
+	p, err := a.Store.Poll(ctx, r.Number)
 	if err != nil {
 		return Dated{}, err
 	}
@@ -235,26 +235,26 @@ func (c *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 		return Dated{}, err
 	}
 	if d.Voting != nil {
-		if err := c.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
+		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
 			return Dated{}, err
 		}
 	}
-	p, err = c.Store.Poll(ctx, r.Number)
+	p, err = a.Store.Poll(ctx, r.Number)
 	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
 }
 
 // OpenPoll opens the voting window.
-func (c *Activities) OpenPoll(ctx context.Context, w Window) error {
-	return c.Store.OpenPoll(ctx, w.Number, w.Opens, w.Closes)
+func (a *Activities) OpenPoll(ctx context.Context, w Window) error {
+	return a.Store.OpenPoll(ctx, w.Number, w.Opens, w.Closes)
 }
 
 // QuoratePoll reports whether the rule's quorum is met. It is true for a rule without a quorum.
-func (c *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
-	p, err := c.Store.Poll(ctx, number)
+func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
+	p, err := a.Store.Poll(ctx, number)
 	if err != nil {
 		return false, err
 	}
-	t, err := c.Store.Totals(ctx, number)
+	t, err := a.Store.Totals(ctx, number)
 	if err != nil {
 		return false, err
 	}
@@ -262,22 +262,22 @@ func (c *Activities) QuoratePoll(ctx context.Context, number string) (bool, erro
 }
 
 // ExtendPoll postpones the close.
-func (c *Activities) ExtendPoll(ctx context.Context, w Window) error {
-	return c.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
+func (a *Activities) ExtendPoll(ctx context.Context, w Window) error {
+	return a.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
 // EndVoting stops receiving ballots, and reports whether paper ballots can still be entered; if not, it closes and signs the ledger. With
 // e.LateEntry, new entries are allowed for e.Days from now, like the task 计票. A call before the close fails and is retried.
-func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
-	p, err := c.Store.Poll(ctx, e.Number)
+func (a *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
+	p, err := a.Store.Poll(ctx, e.Number)
 	if err != nil {
 		return false, err
 	}
-	cal, err := c.Calendar(ctx)
+	cal, err := a.Calendar(ctx)
 	if err != nil {
 		return false, err
 	}
-	from := c.Now()
+	from := a.Now()
 	if p.Closes != nil && p.Closes.After(from) {
 		from = *p.Closes
 	}
@@ -285,25 +285,25 @@ func (c *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, er
 	if err != nil {
 		return false, err
 	}
-	if entering, err = c.Store.EndVoting(ctx, e.Number, until.Due, e.LateEntry, c.Clock); err != nil || entering {
+	if entering, err = a.Store.EndVoting(ctx, e.Number, until.Due, e.LateEntry, a.Clock); err != nil || entering {
 		return entering, err
 	}
-	return false, c.Checkpoint(ctx, e.Number)
+	return false, a.Checkpoint(ctx, e.Number)
 }
 
 // ClosePoll closes the ledger and signs it.
-func (c *Activities) ClosePoll(ctx context.Context, number string) error {
-	if _, err := c.Store.ClosePoll(ctx, number, c.Clock); err != nil {
+func (a *Activities) ClosePoll(ctx context.Context, number string) error {
+	if _, err := a.Store.ClosePoll(ctx, number, a.Clock); err != nil {
 		return err
 	}
-	return c.Checkpoint(ctx, number)
+	return a.Checkpoint(ctx, number)
 }
 
 // CountPoll counts the ballots one by one, not from the running totals, applies the rule and stores the result. For a vote on an
 // official platform it uses the certified result. It first closes a ledger that is still open for paper ballots. A refusal is
 // returned in Why.
-func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
-	t, err := c.countAndSaveResult(ctx, number)
+func (a *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
+	t, err := a.countAndSaveResult(ctx, number)
 	if err != nil {
 		t = Tally{}
 		t.Why, err = splitRefusal(err)
@@ -313,8 +313,8 @@ func (c *Activities) CountPoll(ctx context.Context, number string) (Tally, error
 
 // countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted already it
 // returns the stored result.
-func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tally, error) {
-	p, err := c.Store.Poll(ctx, number)
+func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tally, error) {
+	p, err := a.Store.Poll(ctx, number)
 	if err != nil {
 		return Tally{}, err
 	}
@@ -322,10 +322,10 @@ func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		return p.PublicResult().Tally(), nil
 	}
 	if p.State == Closed && p.EntryUntil != nil {
-		if err := c.ClosePoll(ctx, number); err != nil {
+		if err := a.ClosePoll(ctx, number); err != nil {
 			return Tally{}, err
 		}
-		if p, err = c.Store.Poll(ctx, number); err != nil {
+		if p, err = a.Store.Poll(ctx, number); err != nil {
 			return Tally{}, err
 		}
 	}
@@ -337,7 +337,7 @@ func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		}
 		t = p.Imported.Totals
 	default:
-		if t, err = c.recount(ctx, number); err != nil {
+		if t, err = a.recount(ctx, number); err != nil {
 			return Tally{}, err
 		}
 	}
@@ -345,19 +345,19 @@ func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if err != nil {
 		return Tally{}, err
 	}
-	sheets, err := c.Store.SheetCounts(ctx, number)
+	sheets, err := a.Store.SheetCounts(ctx, number)
 	if err != nil {
 		return Tally{}, err
 	}
-	r := Result{Totals: t, Verdict: verdict, Leaves: p.Leaves, At: c.Now(), Late: sheets.Late, SetAside: sheets.SetAside}
-	versions, err := c.Store.RollVersions(ctx, number)
+	r := Result{Totals: t, Verdict: verdict, Leaves: p.Leaves, At: a.Now(), Late: sheets.Late, SetAside: sheets.SetAside}
+	versions, err := a.Store.RollVersions(ctx, number)
 	if err != nil {
 		return Tally{}, err
 	}
 	if len(versions) > 0 {
 		r.Roll, r.Print = versions[0].Version, versions[0].Fingerprint
 	}
-	last, err := c.Store.LastCheckpoints(ctx, number, 1)
+	last, err := a.Store.LastCheckpoints(ctx, number, 1)
 	if err != nil {
 		return Tally{}, err
 	}
@@ -365,16 +365,16 @@ func (c *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		r.Root = last[0].Root
 	}
 	p.Result = &r
-	return p.PublicResult().Tally(), c.Store.SaveResult(ctx, number, r)
+	return p.PublicResult().Tally(), a.Store.SaveResult(ctx, number, r)
 }
 
 // recount returns the totals counted from the ballots themselves, and fails if they differ from the running totals.
-func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, error) {
-	t, err := c.Store.CountBallots(ctx, number)
+func (a *Activities) recount(ctx context.Context, number string) (rules.Totals, error) {
+	t, err := a.Store.CountBallots(ctx, number)
 	if err != nil {
 		return t, err
 	}
-	sums, err := c.Store.Totals(ctx, number)
+	sums, err := a.Store.Totals(ctx, number)
 	if err != nil {
 		return t, err
 	}
@@ -385,17 +385,17 @@ func (c *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 }
 
 // FinishPoll ends the objection period (询异) and makes the result final. A refusal, such as an unanswered or upheld objection, is returned in f.Why.
-func (c *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = checkResultUncontested(ctx, c.Store, number); err == nil {
-		err = c.Store.FinishPoll(ctx, number)
+func (a *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
+	if err = checkResultUncontested(ctx, a.Store, number); err == nil {
+		err = a.Store.FinishPoll(ctx, number)
 	}
 	f.Why, err = splitRefusal(err)
 	return f, err
 }
 
 // VoidPoll voids a poll on a ruling, or because its case ended early. It does nothing if the poll's result is final or the poll was never created.
-func (c *Activities) VoidPoll(ctx context.Context, number string) error {
-	p, err := c.Store.Poll(ctx, number)
+func (a *Activities) VoidPoll(ctx context.Context, number string) error {
+	p, err := a.Store.Poll(ctx, number)
 	switch refusal, refused := errors.AsType[*procedure.Error](err); {
 	case refused && refusal.Kind == procedure.NotFound: // the case ended before its poll was prepared
 		return nil
@@ -404,5 +404,5 @@ func (c *Activities) VoidPoll(ctx context.Context, number string) error {
 	case p.State == Final:
 		return nil
 	}
-	return c.Store.VoidPoll(ctx, number)
+	return a.Store.VoidPoll(ctx, number)
 }

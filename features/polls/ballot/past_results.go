@@ -8,7 +8,7 @@ import (
 
 // PastActivityResults returns a function that lists the results which a past call of one of these activities may have had, the
 // likeliest first. It serves to rebuild a case: see module.Module.PastActivityResults.
-func PastActivityResults(c *Activities) func(context.Context, record.PastCall) ([]any, error) {
+func PastActivityResults(a *Activities) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) (results []any, _ error) {
 		switch call.Activity {
 		case "FreezeRoll":
@@ -18,12 +18,12 @@ func PastActivityResults(c *Activities) func(context.Context, record.PastCall) (
 		case "QuoratePoll":
 			return []any{true, false}, nil
 		case "EndVoting":
-			p, err := c.Store.Poll(ctx, call.Args[0].(Ending).Number)
+			p, err := a.Store.Poll(ctx, call.Args[0].(Ending).Number)
 			entering := p.EntryUntil != nil
 			return []any{entering, !entering}, err
 		case "DatePoll":
 			r := call.Args[0].(Dating)
-			p, err := c.Store.Poll(ctx, r.Number)
+			p, err := a.Store.Poll(ctx, r.Number)
 			if err != nil {
 				return nil, err
 			}
@@ -34,7 +34,7 @@ func PastActivityResults(c *Activities) func(context.Context, record.PastCall) (
 				}
 			}
 		case "CountPoll": // only the last count is kept, and only the last one decides
-			p, err := c.Store.Poll(ctx, call.Args[0].(string))
+			p, err := a.Store.Poll(ctx, call.Args[0].(string))
 			if err != nil {
 				return nil, err
 			}

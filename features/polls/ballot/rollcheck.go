@@ -40,74 +40,74 @@ type draft struct {
 	adult   []roll.Adulthood  // when each owner comes of age; nil if all have
 }
 
-// addCurrentLines puts the stored roll's lines into k.drafts, so that they are kept and the file's rows are compared with them.
-func (k *checker) addCurrentLines() {
-	for _, l := range k.Current {
+// addCurrentLines puts the stored roll's lines into ch.drafts, so that they are kept and the file's rows are compared with them.
+func (ch *checker) addCurrentLines() {
+	for _, l := range ch.Current {
 		l.Owners = slices.Clone(l.Owners)
 		d := &draft{row: table.NewStoredRow("现有清册的 " + l.Code + " "), line: l, numbers: make([]identity.Number, len(l.Owners))}
 		for i, o := range l.Owners {
 			d.numbers[i], _ = identity.ReadNumber(o.ID)
 		}
-		k.drafts = append(k.drafts, d)
-		k.codes[l.Code] = 1
+		ch.drafts = append(ch.drafts, d)
+		ch.codes[l.Code] = 1
 	}
 }
 
-// readRows parses the file's rows into k.drafts, and rejects those that are invalid or contradict each other. In a roll of owners
+// readRows parses the file's rows into ch.drafts, and rejects those that are invalid or contradict each other. In a roll of owners
 // it first merges the rows of co-owners and moves parking spaces to rows of their own.
-func (k *checker) readRows(ctx context.Context) error {
-	k.addressColumns().Read(k.Table)
-	if k.Counting != rules.ByOwner {
-		k.leaveOutVacantHomes()
+func (ch *checker) readRows(ctx context.Context) error {
+	ch.addressColumns().Read(ch.Table)
+	if ch.Counting != rules.ByOwner {
+		ch.leaveOutVacantHomes()
 	}
-	if k.Counting == rules.ByHousehold {
-		k.leaveOutRelatives()
-		k.addressColumns().AskAboutParts(k.Table)
+	if ch.Counting == rules.ByHousehold {
+		ch.leaveOutRelatives()
+		ch.addressColumns().AskAboutParts(ch.Table)
 	}
-	if k.Counting == rules.ByOwner {
-		k.readRepeatedHomes()
-		k.splitParking()
-		k.checkAssumedHomes()
-		k.doubtOtherEstates()
-		k.Compact()
+	if ch.Counting == rules.ByOwner {
+		ch.readRepeatedHomes()
+		ch.splitParking()
+		ch.checkAssumedHomes()
+		ch.doubtOtherEstates()
+		ch.Compact()
 		says := func(f field, text string) bool {
-			return slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return k.text(row, f) != "" && (text == "" || k.text(row, f) == text) })
+			return slices.ContainsFunc(ch.Rows, func(row *table.Row) bool { return ch.text(row, f) != "" && (text == "" || ch.text(row, f) == text) })
 		}
-		k.hasHandoverDates, k.marksOnlyDelivered = says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
+		ch.hasHandoverDates, ch.marksOnlyDelivered = says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
 	}
-	k.byFloor = k.numbersRoomsByFloor()
-	k.drafts = slices.Grow(k.drafts, len(k.Rows))
-	for _, row := range k.Rows {
+	ch.byFloor = ch.numbersRoomsByFloor()
+	ch.drafts = slices.Grow(ch.drafts, len(ch.Rows))
+	for _, row := range ch.Rows {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		r := rowReader{checker: k, draft: &draft{row: row}}
+		r := rowReader{checker: ch, draft: &draft{row: row}}
 		r.readRow()
-		k.drafts = append(k.drafts, r.draft)
+		ch.drafts = append(ch.drafts, r.draft)
 	}
-	k.rejectConflictingLines()
-	k.doubtHugeHomes()
+	ch.rejectConflictingLines()
+	ch.doubtHugeHomes()
 	return ctx.Err()
 }
 
 // doubtHugeHomes marks each home with more than ten times the median area of the homes, as a lost decimal point gives it.
-func (k *checker) doubtHugeHomes() {
-	homes := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Use != rules.Residential || d.line.Area == 0 })
+func (ch *checker) doubtHugeHomes() {
+	homes := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool { return d.line.Use != rules.Residential || d.line.Area == 0 })
 	areas := slicex.Map(homes, func(d *draft) int64 { return d.line.Area })
 	slices.Sort(areas)
 	for _, d := range homes {
 		if median := areas[(len(areas)-1)/2]; d.line.Area > 10*median {
-			d.row.Doubt(k.at[fieldArea], "是一般住宅的十倍以上，请核对小数点")
+			d.row.Doubt(ch.at[fieldArea], "是一般住宅的十倍以上，请核对小数点")
 		}
 	}
 }
 
 // buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area differs from the
 // sum of its rows.
-func (k *checker) buildReport() (report Report) {
+func (ch *checker) buildReport() (report Report) {
 	var read int64
-	report.Lines = slices.Grow(report.Lines, len(k.drafts))
-	for _, d := range k.drafts {
+	report.Lines = slices.Grow(report.Lines, len(ch.drafts))
+	for _, d := range ch.drafts {
 		if d.row.IsStored() {
 			report.Kept++
 		} else {
@@ -119,13 +119,13 @@ func (k *checker) buildReport() (report Report) {
 			report.Area += d.line.Area
 		}
 	}
-	if k.Counting == rules.ByOwner {
-		total, _ := k.Total(k.at[fieldArea])
+	if ch.Counting == rules.ByOwner {
+		total, _ := ch.Total(ch.at[fieldArea])
 		if stated, why := parseArea(stripAreaFormatting(total.Rounded()), total.Number); why == "" && stated != read {
-			k.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", formatArea(stated), formatArea(read))
+			ch.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", formatArea(stated), formatArea(read))
 		}
 	}
-	report.Summary = k.Summary()
+	report.Summary = ch.Summary()
 	return report
 }
 
@@ -133,20 +133,20 @@ func (k *checker) buildReport() (report Report) {
 func formatArea(area int64) string { return fmt.Sprintf("%d.%02d", area/100, area%100) }
 
 // text returns what a row has in a field: nothing if this roll has no such column, or if the cell is unusable.
-func (k *checker) text(row *table.Row, f field) string {
-	if k.at[f] < 0 {
+func (ch *checker) text(row *table.Row, f field) string {
+	if ch.at[f] < 0 {
 		return ""
 	}
-	return row.Text(k.at[f])
+	return row.Text(ch.at[f])
 }
 
 // rejectDraft marks a draft's row as bad, with a message about field f.
-func (k *checker) rejectDraft(d *draft, f field, format string, args ...any) {
-	d.row.Reject(k.at[f], format, args...)
+func (ch *checker) rejectDraft(d *draft, f field, format string, args ...any) {
+	d.row.Reject(ch.at[f], format, args...)
 }
 
 // heading returns the heading of a field's column.
-func (k *checker) heading(f field) string { return k.Head(k.at[f]) }
+func (ch *checker) heading(f field) string { return ch.Head(ch.at[f]) }
 
 // rowReader parses one row of a roll file into its draft.
 type rowReader struct {
@@ -265,13 +265,13 @@ func (r rowReader) readAddress() {
 }
 
 // numbersRoomsByFloor reports whether generated codes need the floor: codes may be missing, and a room number recurs on another floor.
-func (k *checker) numbersRoomsByFloor() bool {
+func (ch *checker) numbersRoomsByFloor() bool {
 	isStoredWithFloor := func(d *draft) bool { return d.line.Floor != "" }
-	hasFloor := func(row *table.Row) bool { return k.text(row, fieldFloor) != "" }
-	if !slices.ContainsFunc(k.drafts, isStoredWithFloor) && !slices.ContainsFunc(k.Rows, hasFloor) {
+	hasFloor := func(row *table.Row) bool { return ch.text(row, fieldFloor) != "" }
+	if !slices.ContainsFunc(ch.drafts, isStoredWithFloor) && !slices.ContainsFunc(ch.Rows, hasFloor) {
 		return false
 	}
-	floors := make(map[identity.Place]string, len(k.Rows))
+	floors := make(map[identity.Place]string, len(ch.Rows))
 	again := func(p identity.Place) bool {
 		floor := p.Floor
 		p.Floor = ""
@@ -279,15 +279,15 @@ func (k *checker) numbersRoomsByFloor() bool {
 		floors[p] = floor
 		return there && first != floor
 	}
-	return (!k.HasThroughout(k.at[fieldCode]) || k.Corrected) && (slices.ContainsFunc(k.drafts, func(d *draft) bool { return again(addressOf(d.line)) }) ||
-		slices.ContainsFunc(k.Rows, func(row *table.Row) bool { return again(k.addressColumns().Of(row)) }))
+	return (!ch.HasThroughout(ch.at[fieldCode]) || ch.Corrected) && (slices.ContainsFunc(ch.drafts, func(d *draft) bool { return again(addressOf(d.line)) }) ||
+		slices.ContainsFunc(ch.Rows, func(row *table.Row) bool { return again(ch.addressColumns().Of(row)) }))
 }
 
 // generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also get a serial number.
-func (k *checker) generateCode(l Line) string {
+func (ch *checker) generateCode(l Line) string {
 	parts := make([]string, 0, 3)
 	room := l.Room
-	if k.byFloor {
+	if ch.byFloor {
 		room = addressOf(l).Door()
 	}
 	for _, part := range []string{l.Building, l.Stair, room} {
@@ -304,9 +304,9 @@ func (k *checker) generateCode(l Line) string {
 	if l.Use == rules.Parking {
 		home += "车位"
 	}
-	for k.Counting == rules.ByResident {
-		k.codes[home+"-"]++
-		if code := home + "-" + strconv.Itoa(k.codes[home+"-"]); k.codes[code] == 0 {
+	for ch.Counting == rules.ByResident {
+		ch.codes[home+"-"]++
+		if code := home + "-" + strconv.Itoa(ch.codes[home+"-"]); ch.codes[code] == 0 {
 			return code
 		}
 	}

@@ -11,30 +11,30 @@ import (
 
 // rejectConflictingLines finds which owners are the same person, and rejects duplicates, inconsistent buyer keys and minors who
 // cannot vote. Rejected lines are compared too, so that all duplicates show.
-func (k *checker) rejectConflictingLines() {
-	codes := make(firstSeen, len(k.drafts))
-	for i, d := range k.drafts {
+func (ch *checker) rejectConflictingLines() {
+	codes := make(firstSeen, len(ch.drafts))
+	for i, d := range ch.drafts {
 		if first := codes.add(d.line.Code, i); first >= 0 {
-			k.rejectDraft(d, k.codeField(d), "与%s重复", k.drafts[first].row.At())
+			ch.rejectDraft(d, ch.codeField(d), "与%s重复", ch.drafts[first].row.At())
 		}
 	}
-	k.rejectDuplicateHomes()
-	k.identifyPeople()
-	switch k.Counting {
+	ch.rejectDuplicateHomes()
+	ch.identifyPeople()
+	switch ch.Counting {
 	case rules.ByOwner:
-		k.checkBuyerKeys()
-		k.checkGuardians()
+		ch.checkBuyerKeys()
+		ch.checkGuardians()
 	case rules.ByHousehold:
-		k.checkAges()
+		ch.checkAges()
 	case rules.ByResident:
-		k.rejectDuplicateResidents()
-		k.checkAges()
+		ch.rejectDuplicateResidents()
+		ch.checkAges()
 	}
 }
 
 // codeField returns the field from which a line's code was taken.
-func (k *checker) codeField(d *draft) field {
-	if d.row.IsStored() || k.text(d.row, fieldCode) != "" {
+func (ch *checker) codeField(d *draft) field {
+	if d.row.IsStored() || ch.text(d.row, fieldCode) != "" {
 		return fieldCode
 	}
 	return fieldRoom
@@ -65,14 +65,14 @@ func addressOf(l Line) identity.Place {
 
 // rejectDuplicateHomes unifies the spelling of each building in the drafts, and rejects homes that are listed under two codes and
 // so would count twice. In a roll of residents, who share homes, it only unifies the spelling.
-func (k *checker) rejectDuplicateHomes() {
-	homes := roll.Homes{Table: k.Table, Places: k.addressColumns(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
-	placed := slices.DeleteFunc(slices.Clone(k.drafts), func(d *draft) bool { return d.line.Building == "" })
+func (ch *checker) rejectDuplicateHomes() {
+	homes := roll.Homes{Table: ch.Table, Places: ch.addressColumns(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
+	placed := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool { return d.line.Building == "" })
 	homes.All = make([]*roll.Home, 0, len(placed))
 	for _, d := range placed {
 		homes.All = append(homes.All, &roll.Home{Place: addressOf(d.line), Row: d.row, Code: d.line.Code, Use: string(d.line.Use), Parking: d.line.Use == rules.Parking})
 	}
-	if k.Counting == rules.ByResident {
+	if ch.Counting == rules.ByResident {
 		homes.NameBuildings()
 	} else {
 		homes.Compare()
@@ -83,25 +83,25 @@ func (k *checker) rejectDuplicateHomes() {
 }
 
 // rejectDuplicateResidents rejects the later rows of a resident who is listed twice.
-func (k *checker) rejectDuplicateResidents() {
+func (ch *checker) rejectDuplicateResidents() {
 	people := firstSeen{}
-	for i, d := range k.drafts {
+	for i, d := range ch.drafts {
 		if len(d.line.Owners) == 0 || d.line.Owners[0].ID+d.line.Owners[0].Person == "" {
 			continue
 		}
 		if first := people.add(ownerSetKey(d.line), i); first >= 0 {
-			k.rejectDraft(d, fieldNames, "与%s是同一人", k.drafts[first].row.At())
+			ch.rejectDraft(d, fieldNames, "与%s是同一人", ch.drafts[first].row.At())
 		}
 	}
 }
 
 // checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two (最高法建筑物区分所有权解释第九条). If only
 // some lines have a key, it rejects those with or those without, whichever are fewer. It skips the units for which the developer votes.
-func (k *checker) checkBuyerKeys() {
+func (ch *checker) checkBuyerKeys() {
 	keyed := 0
 	keyless := 0
 	first := -1
-	for i, d := range k.drafts {
+	for i, d := range ch.drafts {
 		switch {
 		case d.row.Rejected() || isVotedByDeveloper(d.line) || len(d.line.Owners) == 0:
 		case d.line.Buyer == "":
@@ -117,30 +117,30 @@ func (k *checker) checkBuyerKeys() {
 		return
 	}
 	keys, owners := firstSeen{}, firstSeen{}
-	for i, d := range k.drafts {
+	for i, d := range ch.drafts {
 		l := d.line
 		if isVotedByDeveloper(l) || len(l.Owners) == 0 {
 			continue
 		}
 		switch stray := keyed < keyless; { // the few are mistaken, not the many
 		case stray && l.Buyer != "":
-			k.rejectDraft(d, fieldBuyer, "另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
+			ch.rejectDraft(d, fieldBuyer, "另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
 			continue
 		case stray:
 			continue
 		case l.Buyer == "":
-			k.rejectDraft(d, fieldBuyer, "%s填写了买受人标识，这一行没有填写", k.drafts[first].row.At())
+			ch.rejectDraft(d, fieldBuyer, "%s填写了买受人标识，这一行没有填写", ch.drafts[first].row.At())
 			continue
 		}
-		if first := keys.add(l.Buyer, i); first >= 0 && !sameOwners(k.drafts[first].line, l) {
-			k.rejectDraft(d, fieldBuyer, "与%s的买受人标识相同，业主却不同", k.drafts[first].row.At())
+		if first := keys.add(l.Buyer, i); first >= 0 && !sameOwners(ch.drafts[first].line, l) {
+			ch.rejectDraft(d, fieldBuyer, "与%s的买受人标识相同，业主却不同", ch.drafts[first].row.At())
 			continue
 		}
 		if !hasAllOwnerIDs(l) {
 			continue
 		}
-		if first := owners.add(ownerSetKey(l), i); first >= 0 && k.drafts[first].line.Buyer != l.Buyer {
-			k.rejectDraft(d, fieldBuyer, "与%s的业主相同，买受人标识却不同", k.drafts[first].row.At())
+		if first := owners.add(ownerSetKey(l), i); first >= 0 && ch.drafts[first].line.Buyer != l.Buyer {
+			ch.rejectDraft(d, fieldBuyer, "与%s的业主相同，买受人标识却不同", ch.drafts[first].row.At())
 		}
 	}
 }

@@ -58,15 +58,15 @@ func ReadRoll(ctx context.Context, name string, content []byte, o Occasion, limi
 	if err != nil {
 		return Report{}, err
 	}
-	k := &checker{Table: t, layout: l, Occasion: o, codes: map[string]int{}}
+	ch := &checker{Table: t, layout: l, Occasion: o, codes: map[string]int{}}
 	if o.Add || t.Corrected {
-		k.addCurrentLines()
+		ch.addCurrentLines()
 	}
-	if err := k.readRows(ctx); err != nil {
+	if err := ch.readRows(ctx); err != nil {
 		return Report{}, err
 	}
 
-	report := k.buildReport()
+	report := ch.buildReport()
 	if len(report.Lines) > 0 {
 		report.WarnOfRemoval("清册", "行", countRemovedLines(o.Current, report.Lines), len(o.Current))
 	}

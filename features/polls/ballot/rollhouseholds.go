@@ -16,23 +16,23 @@ const householdHead, homeOwner = "户主", "业主"
 var vacancy = regexp.MustCompile(`空[置关房户]|^空$|闲置|无人居?住|^(长期)?无人$|未入住`)
 
 // leaveOutVacantHomes leaves out the rows that name nobody and say that the home is empty.
-func (k *checker) leaveOutVacantHomes() {
+func (ch *checker) leaveOutVacantHomes() {
 	var vacant []*table.Row
-	for _, row := range k.Rows {
-		if k.text(row, fieldNames) != "" {
+	for _, row := range ch.Rows {
+		if ch.text(row, fieldNames) != "" {
 			continue
 		}
-		written := row.Cell(k.at[fieldNames]).Text
+		written := row.Cell(ch.at[fieldNames]).Text
 		if (written == "" || identity.IsPlaceholderName(written)) && row.Says(vacancy) {
 			vacant = append(vacant, row)
 		}
 	}
-	k.AssumeLeftOut(vacant, "vacant", fmt.Sprintf("有 %d 处房屋没有写姓名，注明没有人住。", len(vacant)), "没有人住")
-	k.Compact()
+	ch.AssumeLeftOut(vacant, "vacant", fmt.Sprintf("有 %d 处房屋没有写姓名，注明没有人住。", len(vacant)), "没有人住")
+	ch.Compact()
 }
 
 // leaveOutRelatives leaves out the other members of each household whose head has a row. A tenant is no member of it.
-func (k *checker) leaveOutRelatives() {
+func (ch *checker) leaveOutRelatives() {
 	type home struct {
 		code  string
 		place identity.Place
@@ -40,17 +40,17 @@ func (k *checker) leaveOutRelatives() {
 	var relatives []*table.Row
 	var current home
 	members, headed := map[home][]*table.Row{}, map[home]bool{}
-	for n, row := range k.Rows {
+	for n, row := range ch.Rows {
 		previous := current
-		if !k.Continues(row) || k.text(row, fieldCode) != "" || k.text(row, fieldRoom) != "" {
-			current = home{k.text(row, fieldCode), k.addressColumns().Of(row)}
+		if !ch.Continues(row) || ch.text(row, fieldCode) != "" || ch.text(row, fieldRoom) != "" {
+			current = home{ch.text(row, fieldCode), ch.addressColumns().Of(row)}
 		}
-		name := row.Cell(k.at[fieldNames])
+		name := row.Cell(ch.at[fieldNames])
 		relation, isKnown := row.RelationTo(householdHead)
 		if !isKnown {
 			relation, isKnown = row.RelationTo(homeOwner)
 		}
-		sharesName := n > 0 && current == previous && name.Joined && name.Text == k.text(k.Rows[n-1], fieldNames)
+		sharesName := n > 0 && current == previous && name.Joined && name.Text == ch.text(ch.Rows[n-1], fieldNames)
 		switch {
 		case current.code == "" && current.place.Room == "":
 		case sharesName:
@@ -64,6 +64,6 @@ func (k *checker) leaveOutRelatives() {
 	for h := range headed {
 		relatives = append(relatives, members[h]...)
 	}
-	k.AssumeLeftOut(relatives, "relatives", fmt.Sprintf("每户由户主代表。另有 %d 行是同一户的其他成员。", len(relatives)), "这一户由户主代表")
-	k.Compact()
+	ch.AssumeLeftOut(relatives, "relatives", fmt.Sprintf("每户由户主代表。另有 %d 行是同一户的其他成员。", len(relatives)), "这一户由户主代表")
+	ch.Compact()
 }

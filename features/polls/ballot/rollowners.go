@@ -86,8 +86,8 @@ func (r rowReader) readOwners() {
 }
 
 // needsNumbers reports whether only identity numbers tell who on a line is also on another: each household votes, whoever stands for it.
-func (k *checker) needsNumbers(l Line) bool {
-	return k.Counting == rules.ByResident || (k.Counting == rules.ByOwner && l.Buyer == "" && !isVotedByDeveloper(l))
+func (ch *checker) needsNumbers(l Line) bool {
+	return ch.Counting == rules.ByResident || (ch.Counting == rules.ByOwner && l.Buyer == "" && !isVotedByDeveloper(l))
 }
 
 // readAges sets in the draft when each owner comes of age, from the identity numbers. The columns for birth and age are used only

@@ -188,8 +188,8 @@ func findFilledDownNumbers(mentions []identity.Mention) []int {
 const numberDigestPrefix = "n"
 
 // digestNumber returns the keyed digest of an identity number, as it is stored in Owner.Person.
-func (k *checker) digestNumber(number string) string {
-	return numberDigestPrefix + k.Key.Digest("number", number)
+func (ch *checker) digestNumber(number string) string {
+	return numberDigestPrefix + ch.Key.Digest("number", number)
 }
 
 // ownerLineKey returns a key that identifies an owner on the line with a code, across versions of a roll.
@@ -213,15 +213,15 @@ func collectNumberDigests(lines []Line) map[string]string {
 
 // newMention converts o, owner i of d, for identity.Compare. before has the stored roll's digests, from collectNumberDigests. For a unit
 // that the developer votes for, newMention leaves the identity number out.
-func (k *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
-	m := identity.Mention{Name: o.Name, Number: d.number(i), Known: o.Person, Unnumbered: o.ID == "" && k.needsNumbers(d.line)}
+func (ch *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
+	m := identity.Mention{Name: o.Name, Number: d.number(i), Known: o.Person, Unnumbered: o.ID == "" && ch.needsNumbers(d.line)}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
-		m.Known = k.digestNumber(n.Hidden())
+		m.Known = ch.digestNumber(n.Hidden())
 	} else if m.Known == "" && len(before) > 0 {
 		m.Known = before[ownerLineKey(d.line.Code, o)]
 	}
 	switch l := d.line; {
-	case k.Counting != rules.ByOwner:
+	case ch.Counting != rules.ByOwner:
 	case l.Developer:
 		return identity.Mention{Name: o.Name, Circle: "developer"}
 	case !l.Delivered:
@@ -238,16 +238,16 @@ const (
 )
 
 // askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are compared without asking.
-func (k *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bool {
+func (ch *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bool {
 	x := a.line.Owners[i]
 	y := b.line.Owners[j]
 	oneNumber := doubt.OneNumber
 	if a.row.IsStored() && b.row.IsStored() {
 		return ownerID(x) == ownerID(y) && x.ID+x.Person != ""
 	}
-	namesakes := roll.Namesakes{Table: k.Table, Column: k.at[fieldNames]}
+	namesakes := roll.Namesakes{Table: ch.Table, Column: ch.at[fieldNames]}
 	switch {
-	case doubt.Namesakes && k.Counting == rules.ByOwner:
+	case doubt.Namesakes && ch.Counting == rules.ByOwner:
 		return a != b && namesakes.AreOneOwner(a.namesake(i), b.namesake(j))
 	case doubt.Namesakes:
 		return namesakes.AreOneResident(a.namesake(i), b.namesake(j))
@@ -260,8 +260,8 @@ func (k *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) boo
 	if oneNumber && !(whole(a.number(i)) && whole(b.number(j))) {
 		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？", a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
-	answer, _ := k.Ask(table.Question{
-		Row: b.row.Number, Column: k.heading(fieldNames), Text: text,
+	answer, _ := ch.Ask(table.Question{
+		Row: b.row.Number, Column: ch.heading(fieldNames), Text: text,
 		About:   fmt.Sprintf("person\n%s\n%s\n%s\n%s\n%s\n%s", a.line.Code, x.Name, x.ID, b.line.Code, y.Name, y.ID),
 		Choices: []table.Choice{{Value: answerYes, Label: "同一人"}, {Value: answerNo, Label: "不是同一人"}},
 	})
@@ -282,34 +282,34 @@ func (d *draft) namesake(owner int) roll.Namesake {
 
 // checkAges leaves out the residents who are minors, and rejects a household that a minor stands for. The voting days are not known yet,
 // so ages are computed at the day of the import, and the user is asked about anybody who turns 18 within a year.
-func (k *checker) checkAges() {
-	for _, d := range k.drafts {
+func (ch *checker) checkAges() {
+	for _, d := range ch.drafts {
 		const minor = "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁"
-		switch age, young := k.isMinor(d, 0, "满，列入清册", "不满，不列入"); {
-		case young && k.Counting == rules.ByResident:
-			d.row.LeaveOut(minor, k.Day.Long(), age)
+		switch age, young := ch.isMinor(d, 0, "满，列入清册", "不满，不列入"); {
+		case young && ch.Counting == rules.ByResident:
+			d.row.LeaveOut(minor, ch.Day.Long(), age)
 		case young:
-			k.rejectDraft(d, fieldNames, minor, k.Day.Long(), age)
+			ch.rejectDraft(d, fieldNames, minor, ch.Day.Long(), age)
 		}
 	}
 }
 
 // isMinor reports whether the owner at that index of d is known to be under 18, and if so the age. For an owner who turns 18 within a
 // year, it asks the user whether that happens before voting begins; yes and no are the labels of the answers.
-func (k *checker) isMinor(d *draft, owner int, yes, no string) (age int, young bool) {
-	if k.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(k.Day) {
+func (ch *checker) isMinor(d *draft, owner int, yes, no string) (age int, young bool) {
+	if ch.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(ch.Day) {
 		return 0, false
 	}
 	from := d.adult[owner].Last
-	for age = 17; age > 0 && from.After(k.Day.AddMonths(12*(18-age))); {
+	for age = 17; age > 0 && from.After(ch.Day.AddMonths(12*(18-age))); {
 		age--
 	}
-	if d.adult[owner].First.After(k.Day.AddMonths(12)) {
+	if d.adult[owner].First.After(ch.Day.AddMonths(12)) {
 		return age, true
 	}
 	name := d.line.Owners[owner].Name
-	answer, _ := k.Ask(table.Question{
-		Row: d.row.Number, Column: k.heading(fieldNames), About: "age\n" + d.line.Code + "\n" + name,
+	answer, _ := ch.Ask(table.Question{
+		Row: d.row.Number, Column: ch.heading(fieldNames), About: "age\n" + d.line.Code + "\n" + name,
 		Text:    fmt.Sprintf("%s的“%s”到%s才满十八周岁。表决从哪天开始还没有定：到那天满十八周岁吗？", d.row.At(), table.Shorten(name), from.Long()),
 		Choices: []table.Choice{{Value: answerYes, Label: yes}, {Value: answerNo, Label: no}},
 	})
@@ -317,9 +317,9 @@ func (k *checker) isMinor(d *draft, owner int, yes, no string) (age int, young b
 }
 
 // checkGuardians rejects homes for which only a minor could vote and no guardian is named (民法典第二十三条).
-func (k *checker) checkGuardians() {
+func (ch *checker) checkGuardians() {
 	var spoken map[string]bool // sets of owners whose guardian another row names
-	for _, d := range k.drafts {
+	for _, d := range ch.drafts {
 		l := d.line
 		if isVotedByDeveloper(l) || l.Guardian != "" || len(l.Owners) == 0 {
 			continue
@@ -331,7 +331,7 @@ func (k *checker) checkGuardians() {
 		children := 0
 		for j, o := range l.Owners {
 			if slices.Contains(voters, o) {
-				if _, young := k.isMinor(d, j, "满，由本人投票", "不满，由监护人投票"); !young {
+				if _, young := ch.isMinor(d, j, "满，由本人投票", "不满，由监护人投票"); !young {
 					break
 				}
 				children++
@@ -342,14 +342,14 @@ func (k *checker) checkGuardians() {
 		}
 		if spoken == nil {
 			spoken = map[string]bool{}
-			for _, other := range k.drafts {
+			for _, other := range ch.drafts {
 				if other.line.Guardian != "" {
 					spoken[ownerSetKey(other.line)] = true
 				}
 			}
 		}
 		if !spoken[ownerSetKey(l)] {
-			k.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名", table.Shorten(voters[0].Name))
+			ch.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名", table.Shorten(voters[0].Name))
 		}
 	}
 }

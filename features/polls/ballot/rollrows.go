@@ -13,31 +13,31 @@ import (
 // An owners' roll has one line for each property. Files may have several rows for one, or two properties in one row.
 
 // readRepeatedHomes finds what the rows mean that repeat a home: its co-owners, or homes that an unused column tells apart.
-func (k *checker) readRepeatedHomes() {
-	places := k.addressColumns()
-	k.addressParts = places.OfferParts(k.Table)
-	k.mergeOwnerRows()
+func (ch *checker) readRepeatedHomes() {
+	places := ch.addressColumns()
+	ch.addressParts = places.OfferParts(ch.Table)
+	ch.mergeOwnerRows()
 
-	if !k.hasAskedAboutCoOwners {
-		places.AskAboutParts(k.Table)
+	if !ch.hasAskedAboutCoOwners {
+		places.AskAboutParts(ch.Table)
 	}
 }
 
 // mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are empty, are
 // merged cells shared with the row above, or are repeated. If the user says that an unused column tells the repeated
 // homes apart, it reads that column and begins again.
-func (k *checker) mergeOwnerRows() {
-	area := k.at[fieldArea]
-	var last, origin *table.Row                       // origin has the area that the rows below it may share
-	homes := make(map[string]*table.Row, len(k.Rows)) // where each home stands first
-	for _, row := range k.Rows {
-		into, name := last, row.Cell(k.at[fieldNames])
-		if name.Text == "" || name.Joined || last == nil || last.Sheet != row.Sheet || !k.Continues(row) {
-			home := k.homeKey(row)
+func (ch *checker) mergeOwnerRows() {
+	area := ch.at[fieldArea]
+	var last, origin *table.Row                        // origin has the area that the rows below it may share
+	homes := make(map[string]*table.Row, len(ch.Rows)) // where each home stands first
+	for _, row := range ch.Rows {
+		into, name := last, row.Cell(ch.at[fieldNames])
+		if name.Text == "" || name.Joined || last == nil || last.Sheet != row.Sheet || !ch.Continues(row) {
+			home := ch.homeKey(row)
 			if into = homes[home]; into == nil {
 				homes[home] = row
-			} else if answer := k.askAboutCoOwners(home, into, row); k.addressColumns().TakePart(k.Table, answer) {
-				k.mergeOwnerRowsAgain()
+			} else if answer := ch.askAboutCoOwners(home, into, row); ch.addressColumns().TakePart(ch.Table, answer) {
+				ch.mergeOwnerRowsAgain()
 				return
 			} else if answer == answerNo {
 				into = nil
@@ -45,7 +45,7 @@ func (k *checker) mergeOwnerRows() {
 		}
 		switch c := row.Cell(area); {
 		case into != nil:
-			k.Merge(into, row, k.at[fieldNames], k.at[fieldIDs], k.at[fieldShares])
+			ch.Merge(into, row, ch.at[fieldNames], ch.at[fieldIDs], ch.at[fieldShares])
 			continue
 		case c.Text != "" && !c.Joined:
 			origin = row
@@ -56,43 +56,43 @@ func (k *checker) mergeOwnerRows() {
 		}
 		last = row
 	}
-	k.Compact()
+	ch.Compact()
 }
 
 // mergeOwnerRowsAgain merges the rows that are still repeated after the address has got another part.
-func (k *checker) mergeOwnerRowsAgain() {
-	k.addressParts = nil
-	k.hasTakenPart = true
-	k.Compact()
-	k.mergeOwnerRows()
+func (ch *checker) mergeOwnerRowsAgain() {
+	ch.addressParts = nil
+	ch.hasTakenPart = true
+	ch.Compact()
+	ch.mergeOwnerRows()
 }
 
 // homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.
-func (k *checker) homeKey(row *table.Row) string {
-	p, code := k.addressColumns().Of(row), withASCIIHyphens(k.text(row, fieldCode))
+func (ch *checker) homeKey(row *table.Row) string {
+	p, code := ch.addressColumns().Of(row), withASCIIHyphens(ch.text(row, fieldCode))
 	if code == "" && p.Room == "" {
 		return ""
 	}
-	size := k.text(row, fieldArea)
-	if n, why := parseArea(stripAreaFormatting(size), row.Cell(k.at[fieldArea]).Number); why == "" {
+	size := ch.text(row, fieldArea)
+	if n, why := parseArea(stripAreaFormatting(size), row.Cell(ch.at[fieldArea]).Number); why == "" {
 		size = strconv.FormatInt(n, 10)
 	}
 	floor := p.Floor
 	if n, known := p.Level(); known {
 		floor = strconv.Itoa(n)
 	}
-	return strings.Join([]string{code, p.Key(), floor, k.text(row, fieldUse), size, k.text(row, fieldSource)}, "\n")
+	return strings.Join([]string{code, p.Key(), floor, ch.text(row, fieldUse), size, ch.text(row, fieldSource)}, "\n")
 }
 
 // askAboutCoOwners returns answerNo unless row may name co-owners of the earlier row before, which has the same homeKey.
 // It does not if the rows share a name or one has none. Otherwise it asks the user, unless the row says that the home
-// is shared. The answer may also be one of k.addressParts.
-func (k *checker) askAboutCoOwners(home string, before, row *table.Row) (answer string) {
+// is shared. The answer may also be one of ch.addressParts.
+func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer string) {
 	if home == "" {
 		return answerNo
 	}
 
-	first, next := identity.Parts(k.text(before, fieldNames)), identity.Parts(k.text(row, fieldNames))
+	first, next := identity.Parts(ch.text(before, fieldNames)), identity.Parts(ch.text(row, fieldNames))
 	named := func(n string) bool {
 		return slices.ContainsFunc(first, func(o string) bool { return identity.SameName(n, o) })
 	}
@@ -100,32 +100,32 @@ func (k *checker) askAboutCoOwners(home string, before, row *table.Row) (answer 
 		return answerNo // the same line twice
 	}
 	q := table.Question{
-		Row: row.Number, Column: k.heading(fieldNames), About: "owners in rows",
+		Row: row.Number, Column: ch.heading(fieldNames), About: "owners in rows",
 		Text: fmt.Sprintf("%s和%s是同一处房屋，业主分别是“%s”和“%s”。这样的几行，写的是同一处的共有人吗？",
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
 		Choices: []table.Choice{{Value: answerYes, Label: "是共有人，合为一处"}, {Value: answerNo, Label: "不是，逐行指出来"}},
 	}
-	q = q.WithFurtherChoices(k.addressParts...)
-	k.hasAskedAboutCoOwners = true
-	if k.hasTakenPart { // the rows that are still repeated need an answer of their own
+	q = q.WithFurtherChoices(ch.addressParts...)
+	ch.hasAskedAboutCoOwners = true
+	if ch.hasTakenPart { // the rows that are still repeated need an answer of their own
 		q.About += " of one address"
 	}
-	if holding := k.text(row, fieldHolding); holding != "单独" && holding+k.text(row, fieldShares) != "" {
+	if holding := ch.text(row, fieldHolding); holding != "单独" && holding+ch.text(row, fieldShares) != "" {
 		q.Default = answerYes
 	}
-	answer, _ = k.Ask(q.ListedLast())
+	answer, _ = ch.Ask(q.ListedLast())
 	return answer
 }
 
 // splitParking moves each parking space that is listed in a home's row to a row of its own. It drops a space without an area, which has no
 // title deed of its own. It adds notes on both to the report.
-func (k *checker) splitParking() {
-	space, size := k.at[fieldSpace], k.at[fieldSpaceArea]
-	if !k.Has[space] && !k.Has[size] {
+func (ch *checker) splitParking() {
+	space, size := ch.at[fieldSpace], ch.at[fieldSpaceArea]
+	if !ch.Has[space] && !ch.Has[size] {
 		return
 	}
 	split, bare := 0, 0
-	k.Split(func(row, second *table.Row) bool {
+	ch.Split(func(row, second *table.Row) bool {
 		number, area := row.Cell(space), row.Cell(size)
 		if row.IsCellRejected(space) || row.IsCellRejected(size) {
 			return false
@@ -140,23 +140,23 @@ func (k *checker) splitParking() {
 			}
 			return false
 		}
-		if code := second.Cell(k.at[fieldCode]); code.Text != "" {
-			second.SetText(k.at[fieldCode], code.Text+"车位")
+		if code := second.Cell(ch.at[fieldCode]); code.Text != "" {
+			second.SetText(ch.at[fieldCode], code.Text+"车位")
 		}
 		if number.Text != "" {
-			second.SetCell(k.at[fieldStair], table.Cell{})
-			second.SetCell(k.at[fieldFloor], table.Cell{})
-			second.SetCell(k.at[fieldRoom], number)
+			second.SetCell(ch.at[fieldStair], table.Cell{})
+			second.SetCell(ch.at[fieldFloor], table.Cell{})
+			second.SetCell(ch.at[fieldRoom], number)
 		}
-		second.SetCell(k.at[fieldUse], table.Cell{Text: "车位"})
-		second.SetCell(k.at[fieldArea], area)
+		second.SetCell(ch.at[fieldUse], table.Cell{Text: "车位"})
+		second.SetCell(ch.at[fieldArea], area)
 		split++
 		return true
 	})
 	if split > 0 {
-		k.Note("", 0, "有 %d 行另写着车位面积，各另列为一处车位，业主相同；车位计不计票，按这次表决的规定", split)
+		ch.Note("", 0, "有 %d 行另写着车位面积，各另列为一处车位，业主相同；车位计不计票，按这次表决的规定", split)
 	}
 	if bare > 0 {
-		k.Note("", 0, "有 %d 行只有车位号，没有车位面积，这些车位没有列入", bare)
+		ch.Note("", 0, "有 %d 行只有车位号，没有车位面积，这些车位没有列入", bare)
 	}
 }

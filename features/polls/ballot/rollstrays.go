@@ -27,23 +27,23 @@ func isNumberedRoom(room string) bool { return room == "" || isDigits(room[:1]) 
 
 // checkAssumedHomes marks the rows that are homes only because the file names no use, and that do not look like one. Those
 // whose address names a parking space are taken as such.
-func (k *checker) checkAssumedHomes() {
-	column := k.at[fieldUse]
-	rows := slices.DeleteFunc(slices.Clone(k.Rows), func(row *table.Row) bool { return !row.IsImplied(column) || row.Text(column) != "住宅" })
+func (ch *checker) checkAssumedHomes() {
+	column := ch.at[fieldUse]
+	rows := slices.DeleteFunc(slices.Clone(ch.Rows), func(row *table.Row) bool { return !row.IsImplied(column) || row.Text(column) != "住宅" })
 	areas, numbered := make([]int64, len(rows)), 0
 	for n, row := range rows {
-		cell := row.Cell(k.at[fieldArea])
+		cell := row.Cell(ch.at[fieldArea])
 		areas[n], _ = parseArea(stripAreaFormatting(cell.Rounded()), cell.Number) // readArea rejects what is no area
-		if isNumberedRoom(k.text(row, fieldRoom)) {
+		if isNumberedRoom(ch.text(row, fieldRoom)) {
 			numbered++
 		}
 	}
 	sorted := slices.Sorted(slices.Values(areas))
 	for n, row := range rows {
-		p := k.addressColumns().Of(row)
+		p := ch.addressColumns().Of(row)
 		use := "住宅"
 		why := ""
-		switch address := strings.Join([]string{p.Building, p.Stair, p.Floor, p.Room, k.text(row, fieldCode)}, " "); {
+		switch address := strings.Join([]string{p.Building, p.Stair, p.Floor, p.Room, ch.text(row, fieldCode)}, " "); {
 		case parkingPlace.MatchString(address):
 			use, why = "车位", "地址像是车位，先按车位算"
 		case otherPlace.MatchString(address):
@@ -55,11 +55,11 @@ func (k *checker) checkAssumedHomes() {
 		default:
 			continue
 		}
-		q := table.Question{Column: k.heading(fieldUse), About: "use\n" + why, Default: use, Text: why + "。这样的各行算哪一种？"}
-		for _, word := range append(slices.Clone(k.spec.Columns[column].Words), "") {
-			q.Choices = append(q.Choices, table.Choice{Value: cmp.Or(word, table.NotImported), Label: k.spec.Columns[column].Labels[word]})
+		q := table.Question{Column: ch.heading(fieldUse), About: "use\n" + why, Default: use, Text: why + "。这样的各行算哪一种？"}
+		for _, word := range append(slices.Clone(ch.spec.Columns[column].Words), "") {
+			q.Choices = append(q.Choices, table.Choice{Value: cmp.Or(word, table.NotImported), Label: ch.spec.Columns[column].Labels[word]})
 		}
-		if answer, _ := k.AskAbout(row, q); answer == table.NotImported {
+		if answer, _ := ch.AskAbout(row, q); answer == table.NotImported {
 			row.LeaveOut("%s", why)
 		} else {
 			row.SetText(column, answer)
@@ -68,15 +68,15 @@ func (k *checker) checkAssumedHomes() {
 }
 
 // doubtOtherEstates marks the homes of other estates than the one with the most, and offers to leave each estate out.
-func (k *checker) doubtOtherEstates() {
-	estates := make([]string, len(k.Rows))
+func (ch *checker) doubtOtherEstates() {
+	estates := make([]string, len(ch.Rows))
 	counts := map[string]int{}
 	largest := ""
-	for n, row := range k.Rows {
-		if k.text(row, fieldUse) == "车位" {
+	for n, row := range ch.Rows {
+		if ch.text(row, fieldUse) == "车位" {
 			continue
 		}
-		estates[n] = estateOf(k.text(row, fieldBuilding))
+		estates[n] = estateOf(ch.text(row, fieldBuilding))
 		if estates[n] == "" && len(row.Titles) > 0 && identity.LooksLikeEstate(row.Titles[0]) {
 			estates[n] = estateOf(row.Titles[0] + "1") // a title has no building's number, which estateOf needs to end the name
 		}
@@ -89,11 +89,11 @@ func (k *checker) doubtOtherEstates() {
 		if estate == "" || estate == largest {
 			continue
 		}
-		answer, _ := k.AskAbout(k.Rows[n], table.Question{Column: k.heading(fieldEstate), About: "estate\n" + estate, Default: answerYes,
+		answer, _ := ch.AskAbout(ch.Rows[n], table.Question{Column: ch.heading(fieldEstate), About: "estate\n" + estate, Default: answerYes,
 			Text:    fmt.Sprintf("“%s”的 %d 行和多数房屋不在一个小区。它们参加这次表决吗？", table.Shorten(estate), counts[estate]),
 			Choices: []table.Choice{{Value: answerYes, Label: "参加，照样列入"}, {Value: table.NotImported, Label: "是别的小区的，不列入"}}})
 		if answer == table.NotImported {
-			k.Rows[n].LeaveOut("是“%s”的房屋", table.Shorten(estate))
+			ch.Rows[n].LeaveOut("是“%s”的房屋", table.Shorten(estate))
 		}
 	}
 }

@@ -43,9 +43,9 @@ func checkObjectionUpheld(ctx context.Context, r Reader, number string) error {
 
 // FinishRuledPoll makes a result final that the street has let stand against an upheld objection. A refusal, such as an
 // unanswered objection, is returned in f.Why.
-func (c *Activities) FinishRuledPoll(ctx context.Context, number string) (f Finished, err error) {
-	if err = checkObjectionUpheld(ctx, c.Store, number); err == nil {
-		err = c.Store.FinishPoll(ctx, number)
+func (a *Activities) FinishRuledPoll(ctx context.Context, number string) (f Finished, err error) {
+	if err = checkObjectionUpheld(ctx, a.Store, number); err == nil {
+		err = a.Store.FinishPoll(ctx, number)
 	}
 	f.Why, err = splitRefusal(err)
 	return f, err

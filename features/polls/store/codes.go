@@ -17,7 +17,7 @@ import (
 )
 
 // storeCodes writes the digests of the voting codes, sorted so that index pages fill in order. It refuses unless there are v.Voters codes.
-func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Digest]) error {
+func storeCodes(script *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Digest]) error {
 	type code struct {
 		hash ballot.Digest
 		no   string
@@ -32,7 +32,7 @@ func storeCodes(c *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Dige
 	slices.SortFunc(all, func(a, b code) int {
 		return cmp.Compare(binary.BigEndian.Uint64(a.hash[:]), binary.BigEndian.Uint64(b.hash[:]))
 	})
-	rows := c.Bulk("poll_codes", "hash poll no")
+	rows := script.Bulk("poll_codes", "hash poll no")
 	for part := range slices.Chunk(all, voterBatchSize) {
 		for i := range part {
 			rows.Row(part[i].hash[:], v.Poll, part[i].no)

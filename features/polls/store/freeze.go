@@ -36,14 +36,14 @@ type voterBatch struct {
 
 const voterBatchSize = 32 * rollBatch
 
-func newRollFreezer(c *db.Script, people rolls.Roll, version pollRollRow) *rollFreezer {
+func newRollFreezer(script *db.Script, people rolls.Roll, version pollRollRow) *rollFreezer {
 	empty := func() *voterBatch {
 		return &voterBatch{
-			voters:  c.Bulk("poll_voters", "poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
-			persons: c.Bulk("poll_persons", "poll no body"),
+			voters:  script.Bulk("poll_voters", "poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
+			persons: script.Bulk("poll_persons", "poll no body"),
 		}
 	}
-	return &rollFreezer{script: c, number: version.Poll, people: people, filling: empty(), written: empty(), check: newRollCheck(version),
+	return &rollFreezer{script: script, number: version.Poll, people: people, filling: empty(), written: empty(), check: newRollCheck(version),
 		sums: map[string]*sumRow{}}
 }
 

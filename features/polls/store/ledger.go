@@ -242,7 +242,7 @@ func (b *ballotTx) save() error {
 }
 
 // saveVoters updates each changed voter's current ballot. It fails if the stored version is not the one that was validated.
-func (p *pollBallots) saveVoters(c *db.Script) error {
+func (p *pollBallots) saveVoters(script *db.Script) error {
 	for part := range db.Pieces(p.changed) {
 		var values []any
 		for _, no := range part {
@@ -251,7 +251,7 @@ func (p *pollBallots) saveVoters(c *db.Script) error {
 		}
 		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a difference, which
 		// no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index that it makes of column7.
-		err := c.Change(len(part), `UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
+		err := script.Change(len(part), `UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
 			proxy = v.column6 FROM (VALUES `+
 			db.Repeated("(?, ?, ?, CAST(? AS BIGINT), CAST(? AS BIGINT), ?, CAST(? AS BIGINT))", len(part))+`) v
 			WHERE poll_voters.poll = ? AND poll_voters.no = v.column1 AND poll_voters.n - v.column7 = 0`, append(values, p.row.Number)...)

@@ -147,19 +147,19 @@ func lockPoll(tx *gorm.DB, number string) (pollRow, error) {
 
 // changePoll runs f while the poll is locked, and saves what f changed of its row.
 func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.DB, p *pollRow) error) error {
-	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error { return f(c.TX, p) })
+	return w.changePollInScript(ctx, number, func(script *db.Script, p *pollRow) error { return f(script.TX, p) })
 }
 
 // changePollInScript is changePoll for an f that needs the transaction's db.Script, not only its gorm handle.
-func (w *Writer) changePollInScript(ctx context.Context, number string, f func(c *db.Script, p *pollRow) error) error {
-	return w.db.Script(ctx, func(c *db.Script) error {
-		tx := c.TX
+func (w *Writer) changePollInScript(ctx context.Context, number string, f func(script *db.Script, p *pollRow) error) error {
+	return w.db.Script(ctx, func(script *db.Script) error {
+		tx := script.TX
 		p, err := lockPoll(tx, number)
 		if err != nil {
 			return err
 		}
 		before := p
-		if err := f(c, &p); err != nil || p == before {
+		if err := f(script, &p); err != nil || p == before {
 			return err
 		}
 		return db.ErrorOf(tx.Save(&p), "save the poll")

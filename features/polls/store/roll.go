@@ -136,8 +136,8 @@ func loadRollVersion(tx *gorm.DB, number string, version int) (pollRollRow, erro
 // FreezeRoll stores the voters and the digests of their voting codes, and marks the roll as frozen; a frozen roll stays as it is. The
 // parameter "of" is the roll version that they come from. It refuses unless that is the newest and all roll objections are answered.
 func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
-	return w.changePollInScript(ctx, number, func(c *db.Script, p *pollRow) error {
-		tx := c.TX
+	return w.changePollInScript(ctx, number, func(script *db.Script, p *pollRow) error {
+		tx := script.TX
 		switch {
 		case p.Frozen:
 			return nil
@@ -160,7 +160,7 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes it
 		if err != nil {
 			return err
 		}
-		f := newRollFreezer(c, people, version)
+		f := newRollFreezer(script, people, version)
 		if err := f.save(codes, voters); err != nil {
 			return err
 		}

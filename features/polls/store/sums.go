@@ -89,13 +89,13 @@ func (r *sumRow) deltaValues() []any {
 }
 
 // saveSums adds the pending changes to the stored running sums, whose rows were created when the roll was frozen.
-func (p *pollBallots) saveSums(c *db.Script) error {
+func (p *pollBallots) saveSums(script *db.Script) error {
 	for part := range db.Pieces(slices.Sorted(maps.Keys(p.sums))) {
 		var values []any
 		for _, building := range part {
 			values = append(append(values, building), p.sums[building].deltaValues()...)
 		}
-		err := c.Change(len(part), moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd, append(values, p.row.Number)...)
+		err := script.Change(len(part), moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd, append(values, p.row.Number)...)
 		if err != nil {
 			return fmt.Errorf("add the ballots up: %w", err)
 		}

@@ -22,8 +22,8 @@ func TestTheNoticesOfAVoteGiveItsDaysAndItsEnclosures(t *testing.T) {
 		{What: NoticeProvisional, Objections: "2026-12-28"},
 		{What: NoticeProvisional},
 		{What: "roll", Objections: "2026-10-30"},
-	}, func(n procedure.Posted) procedure.Event {
-		return procedure.NewEvent(procedure.NoticePosted, frozen.Start(), procedure.SystemEngine, "", n)
+	}, func(notice procedure.Posted) procedure.Event {
+		return procedure.NewEvent(procedure.NoticePosted, frozen.Start(), procedure.SystemEngine, "", notice)
 	})
 	events[1].Fields = json.RawMessage(`{"facts":{"files":["plan"]}}`)
 
@@ -41,8 +41,8 @@ func TestTheDecisionOfAMeetingIsFoundWithoutItsCode(t *testing.T) {
 	events := slicex.Map([]procedure.Posted{
 		{Title: "车棚改建：居民会议决定公告", Text: "通过"},
 		{Title: "车棚改建：决算公告", Text: "决算"},
-	}, func(n procedure.Posted) procedure.Event {
-		return procedure.NewEvent(procedure.NoticePosted, time.Unix(1, 0), procedure.SystemEngine, "", n)
+	}, func(notice procedure.Posted) procedure.Event {
+		return procedure.NewEvent(procedure.NoticePosted, time.Unix(1, 0), procedure.SystemEngine, "", notice)
 	})
 	published, err := ReadPublished(events)
 	require.NoError(t, err)

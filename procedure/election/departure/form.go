@@ -94,14 +94,14 @@ type Context struct {
 
 // Examine validates a form at a stage; the empty stage is the filing.
 func Examine(f Form, stage string, c Context) []procedure.Finding {
-	k := checker{Form: f, Context: c}
+	ch := checker{Form: f, Context: c}
 	switch stage {
 	case "":
-		k.checkFiling()
+		ch.checkFiling()
 	case Adopt.Name:
-		k.checkMeeting()
+		ch.checkMeeting()
 	}
-	return k.Findings
+	return ch.Findings
 }
 
 // describeNext says what follows a meeting that has not accepted the resignation, and otherwise nothing.
@@ -123,93 +123,93 @@ type checker struct {
 }
 
 // checkFiling adds findings on a new departure's cause, member, day, proof and member count, and blocks a second open case for a member.
-func (k *checker) checkFiling() {
-	if causes[k.Cause] == "" {
-		k.Block("form.required", "cause", "请选择职务为什么终止")
+func (ch *checker) checkFiling() {
+	if causes[ch.Cause] == "" {
+		ch.Block("form.required", "cause", "请选择职务为什么终止")
 	}
-	if strings.TrimSpace(k.Name) == "" {
-		k.Block("form.required", "name", "请填写是哪一位成员")
+	if strings.TrimSpace(ch.Name) == "" {
+		ch.Block("form.required", "name", "请填写是哪一位成员")
 	}
-	committee.CheckMember(&k.Findings, k.Committee, "name", k.Name)
-	if number := k.Running[identity.FoldName(k.Name)]; number != "" {
-		k.Block("departure.running", "name", "%s的职务终止 %s 还没有办结", k.Name, number)
+	committee.CheckMember(&ch.Findings, ch.Committee, "name", ch.Name)
+	if number := ch.Running[identity.FoldName(ch.Name)]; number != "" {
+		ch.Block("departure.running", "name", "%s的职务终止 %s 还没有办结", ch.Name, number)
 	}
-	if k.Day.IsZero() || k.Day.After(k.Today) {
-		k.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
+	if ch.Day.IsZero() || ch.Day.After(ch.Today) {
+		ch.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
 	}
-	m, sits := k.Committee.Find(k.Name)
-	if sits && k.Cause == Resignation && !k.Day.IsZero() && k.Day.Before(k.Committee.Elected[m.Name]) {
-		k.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, k.Committee.Elected[m.Name].Long(), electing.LawCommittee)
-	} else if doubt := k.deemedDoubt(); doubt != "" {
-		k.Warn("departure.deemed", "day", "%s", doubt)
+	m, sits := ch.Committee.Find(ch.Name)
+	if sits && ch.Cause == Resignation && !ch.Day.IsZero() && ch.Day.Before(ch.Committee.Elected[m.Name]) {
+		ch.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, ch.Committee.Elected[m.Name].Long(), electing.LawCommittee)
+	} else if doubt := ch.deemedDoubt(); doubt != "" {
+		ch.Warn("departure.deemed", "day", "%s", doubt)
 	}
-	if n := utf8.RuneCountInString(k.Proof); strings.TrimSpace(k.Proof) == "" || n > 500 {
-		k.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
+	if n := utf8.RuneCountInString(ch.Proof); strings.TrimSpace(ch.Proof) == "" || n > 500 {
+		ch.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
 	}
-	committee.CheckMemberCount(&k.Findings, k.Committee, k.Serving)
+	committee.CheckMemberCount(&ch.Findings, ch.Committee, ch.Serving)
 }
 
 // modes maps each kind of meeting to the mode of the roll that lists its members.
 var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, rules.Households: rules.HouseholdReps, rules.Representatives: rules.ResidentReps}
 
 // checkMeeting adds findings on the body, day and numbers of the meeting on a resignation, and one that says whether it was accepted.
-func (k *checker) checkMeeting() {
-	if !k.Body.Known() {
-		k.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", electing.LawCommittee)
+func (ch *checker) checkMeeting() {
+	if !ch.Body.Known() {
+		ch.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", electing.LawCommittee)
 	}
-	if k.Held.IsZero() || k.Held.After(k.Today) || k.Held.Before(k.Day) {
-		k.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
+	if ch.Held.IsZero() || ch.Held.After(ch.Today) || ch.Held.Before(ch.Day) {
+		ch.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
 	}
 	// More residents may attend an assembly than have registered to vote.
-	mode := modes[k.Body]
-	if k.Body.Known() && k.Eligible > 0 && (mode != rules.AllVoters || k.Eligible < k.Rolls.LowerBound(mode).Voters) {
-		committee.CheckElectorate(&k.Findings, k.Rolls, mode, "eligible", k.Eligible, k.RollNote)
+	mode := modes[ch.Body]
+	if ch.Body.Known() && ch.Eligible > 0 && (mode != rules.AllVoters || ch.Eligible < ch.Rolls.LowerBound(mode).Voters) {
+		committee.CheckElectorate(&ch.Findings, ch.Rolls, mode, "eligible", ch.Eligible, ch.RollNote)
 	}
-	if doubt := k.meetingSizeDoubt(); doubt != "" && len(k.Findings) == 0 {
-		k.Warn("departure.base", "eligible", "%s", doubt)
+	if doubt := ch.meetingSizeDoubt(); doubt != "" && len(ch.Findings) == 0 {
+		ch.Warn("departure.base", "eligible", "%s", doubt)
 	}
-	valid := !slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
+	valid := !slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 	switch {
-	case k.Eligible < 1 || k.Present < 0 || k.Present > k.Eligible || k.Yes < 0 || k.Yes > k.Present:
-		k.Block("departure.meeting", "present", "请核对人数：到会的不能多于应到的，同意的不能多于到会的")
-	case !k.Valid():
-		k.Warn("departure.quorum", "present", "到会人数不够，会议无效：至少要有 %d 人。登记后须重新召开", k.Quorum().Least(k.Eligible))
-	case !k.Adopted():
-		k.Warn("departure.result", "yes", "会议有效，没有通过：同意的至少要有 %d 人。本人继续任职", rules.MoreThanHalf.Least(k.Present))
+	case ch.Eligible < 1 || ch.Present < 0 || ch.Present > ch.Eligible || ch.Yes < 0 || ch.Yes > ch.Present:
+		ch.Block("departure.meeting", "present", "请核对人数：到会的不能多于应到的，同意的不能多于到会的")
+	case !ch.Valid():
+		ch.Warn("departure.quorum", "present", "到会人数不够，会议无效：至少要有 %d 人。登记后须重新召开", ch.Quorum().Least(ch.Eligible))
+	case !ch.Adopted():
+		ch.Warn("departure.result", "yes", "会议有效，没有通过：同意的至少要有 %d 人。本人继续任职", rules.MoreThanHalf.Least(ch.Present))
 	case valid:
-		k.Fine("departure.adopted", "yes", "会议有效，通过：%s。本人的职务终止", k.Result())
+		ch.Fine("departure.adopted", "yes", "会议有效，通过：%s。本人的职务终止", ch.Result())
 	}
 }
 
 // deemedDoubt returns what the street must verify if a resignation is so old that it counts as accepted without a meeting, or "".
-func (k *checker) deemedDoubt() string {
-	if day := k.Facts("", "", k.Figures).Deemed; k.Figures["resignation"] == 0 || day.IsZero() || !day.Before(k.Today) {
+func (ch *checker) deemedDoubt() string {
+	if day := ch.Facts("", "", ch.Figures).Deemed; ch.Figures["resignation"] == 0 || day.IsZero() || !day.Before(ch.Today) {
 		return ""
 	}
-	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期", k.Day.Long(), k.Figures["resignation"])
+	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期", ch.Day.Long(), ch.Figures["resignation"])
 }
 
 // meetingSizeDoubt returns what the street must verify if the community's rolls do not confirm a meeting's size, or "".
-func (k *checker) meetingSizeDoubt() string {
-	mode := modes[k.Body]
-	switch roll, widest := k.Rolls.LowerBound(mode), k.Rolls.LowerBound(rules.AllVoters); {
-	case !k.Body.Known() || k.Eligible < 1 || widest.Voters == 0:
+func (ch *checker) meetingSizeDoubt() string {
+	mode := modes[ch.Body]
+	switch roll, widest := ch.Rolls.LowerBound(mode), ch.Rolls.LowerBound(rules.AllVoters); {
+	case !ch.Body.Known() || ch.Eligible < 1 || widest.Voters == 0:
 	case roll.Voters == 0:
-		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实", mode.Label(), k.Eligible, widest.Case, widest.Voters)
-	case k.Eligible < roll.Voters:
-		return fmt.Sprintf("会议应到 %d 人，少于 %s 的选民名单上的 %d 人：请街道核实变动的原因", k.Eligible, roll.Case, roll.Voters)
+		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实", mode.Label(), ch.Eligible, widest.Case, widest.Voters)
+	case ch.Eligible < roll.Voters:
+		return fmt.Sprintf("会议应到 %d 人，少于 %s 的选民名单上的 %d 人：请街道核实变动的原因", ch.Eligible, roll.Case, roll.Voters)
 	}
 	return ""
 }
 
 // doubt returns what the street must verify before it publishes a resignation, at the filing or after a meeting, or "".
 func (f Form) doubt(stage string, c Context) string {
-	k := checker{Form: f, Context: c}
+	ch := checker{Form: f, Context: c}
 	switch {
 	case stage == "":
-		return k.deemedDoubt()
+		return ch.deemedDoubt()
 	case f.Adopted():
-		return k.meetingSizeDoubt()
+		return ch.meetingSizeDoubt()
 	}
 	return ""
 }

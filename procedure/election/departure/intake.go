@@ -120,7 +120,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 func (f Facts) redraftNotice(procedure.Posted) procedure.Posted { return f.Notice(f.Vacancy) }
 
 // WriteNotice returns the name of the member who has left, to be appended to the notice.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
+func (intake) WriteNotice(notice procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
 }

@@ -47,162 +47,162 @@ var rulesByStage = map[string]struct {
 
 // Examine validates a form at a stage; the empty stage is the filing.
 func Examine(f Form, stage string, c Context) []procedure.Finding {
-	k := checker{Form: f, Context: c}
+	ch := checker{Form: f, Context: c}
 	if check := rulesByStage[stage].check; check != nil {
-		check(&k)
+		check(&ch)
 	}
-	return k.Findings
+	return ch.Findings
 }
 
 // checkDefence adds findings on the stage Defence: the length of the member's statement, and the street's verified number of voters.
-func (k *checker) checkDefence() {
-	if utf8.RuneCountInString(k.Defence) > 2000 {
-		k.Block("form.required", "defence", "申辩意见最多 2000 字")
+func (ch *checker) checkDefence() {
+	if utf8.RuneCountInString(ch.Defence) > 2000 {
+		ch.Block("form.required", "defence", "申辩意见最多 2000 字")
 	}
-	k.checkVerifiedVoters()
-	k.warnIfUnverified()
+	ch.checkVerifiedVoters()
+	ch.warnIfUnverified()
 }
 
 // checkRepeatedVote adds findings unless the repeated vote is after today and has valid polling hours.
-func (k *checker) checkRepeatedVote() {
-	if !k.Next.After(k.Today) {
-		k.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
+func (ch *checker) checkRepeatedVote() {
+	if !ch.Next.After(ch.Today) {
+		ch.Block("election.next", "next", "请选择重新投票的日期，须晚于今天")
 	}
-	k.Findings = append(k.Findings, election.CheckHours(k.Hours)...)
+	ch.Findings = append(ch.Findings, election.CheckHours(ch.Hours)...)
 }
 
 // checkFiling adds findings on a new recall's day of receipt, reasons, signatures, named members, member count and number of voters.
-func (k *checker) checkFiling() {
+func (ch *checker) checkFiling() {
 	switch {
-	case k.Received.IsZero() || k.Received.After(k.Today):
-		k.Block("recall.received", "received", "请填写收到罢免要求的日期，不能晚于今天")
-	case k.lastVotingDay(k.Figures).Before(k.Today):
-		k.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", k.Figures["recall_vote"], k.lastVotingDay(k.Figures).Long(), k.Sources.Cite("recall_vote"))
+	case ch.Received.IsZero() || ch.Received.After(ch.Today):
+		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不能晚于今天")
+	case ch.lastVotingDay(ch.Figures).Before(ch.Today):
+		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
 	}
-	if n := utf8.RuneCountInString(k.Reasons); strings.TrimSpace(k.Reasons) == "" || n > 2000 {
-		k.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", electing.LawCommittee)
+	if n := utf8.RuneCountInString(ch.Reasons); strings.TrimSpace(ch.Reasons) == "" || n > 2000 {
+		ch.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", electing.LawCommittee)
 	}
-	k.checkPetition()
-	k.checkPeople()
-	committee.CheckMemberCount(&k.Findings, k.Committee, k.Serving)
-	k.checkVerifiedVoters()
+	ch.checkPetition()
+	ch.checkPeople()
+	committee.CheckMemberCount(&ch.Findings, ch.Committee, ch.Serving)
+	ch.checkVerifiedVoters()
 }
 
 // checkVerifiedVoters blocks a street-verified number of voters that is out of range, and warns if it differs from the last roll.
-func (k *checker) checkVerifiedVoters() {
+func (ch *checker) checkVerifiedVoters() {
 	switch {
-	case k.Verified < 0 || k.Verified > 1_000_000:
-		k.Block("election.voters", "verified", "请核对有权投票的人数")
-	case k.Verified > 0:
-		committee.CheckElectorate(&k.Findings, k.Rolls, k.Committee.Mode, "verified", k.Verified, k.RollNote)
+	case ch.Verified < 0 || ch.Verified > 1_000_000:
+		ch.Block("election.voters", "verified", "请核对有权投票的人数")
+	case ch.Verified > 0:
+		committee.CheckElectorate(&ch.Findings, ch.Rolls, ch.Committee.Mode, "verified", ch.Verified, ch.RollNote)
 	}
 }
 
 // warnIfUnverified adds a Doubt if the petition says that the last roll is out of date, and the street has verified no number of voters.
-func (k *checker) warnIfUnverified() {
-	roll := k.Rolls[k.By]
-	if k.Verified == 0 && k.By == k.Committee.Mode && roll.Voters > 0 && k.All != roll.Voters && strings.TrimSpace(k.RollNote) != "" {
-		k.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
-			k.All, roll.Case, roll.Voters, electing.LawCommittee)
+func (ch *checker) warnIfUnverified() {
+	roll := ch.Rolls[ch.By]
+	if ch.Verified == 0 && ch.By == ch.Committee.Mode && roll.Voters > 0 && ch.All != roll.Voters && strings.TrimSpace(ch.RollNote) != "" {
+		ch.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
+			ch.All, roll.Case, roll.Voters, electing.LawCommittee)
 	}
 }
 
 // checkVoters blocks the form's number of voters if it is out of range or differs from the number that the street has verified.
 // Without a verified number, it warns if the form's number differs from the last roll or, lacking a roll, from the petition.
-func (k *checker) checkVoters() {
-	voters, source := k.knownVoters(k.Mode, k.Rolls)
+func (ch *checker) checkVoters() {
+	voters, source := ch.knownVoters(ch.Mode, ch.Rolls)
 	switch {
-	case k.Voters < 1 || k.Voters > 1_000_000:
-		k.Block("election.voters", "voters", "请填写有权投票的人数")
-	case voters > 0 && k.Voters != voters && k.Verified == 0:
-		k.Doubt("recall.voters", "voters", "有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对", source, voters, k.Voters, electing.LawCommittee)
-	case voters > 0 && k.Voters != voters:
-		k.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, k.Voters, electing.LawCommittee, voters)
-	case voters == 0 && k.By == k.Mode && k.Voters != k.All:
-		k.Warn("recall.voters", "voters", "联名时的全体人数是 %d 人，这里填写的是 %d 人：请核对", k.All, k.Voters)
+	case ch.Voters < 1 || ch.Voters > 1_000_000:
+		ch.Block("election.voters", "voters", "请填写有权投票的人数")
+	case voters > 0 && ch.Voters != voters && ch.Verified == 0:
+		ch.Doubt("recall.voters", "voters", "有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对", source, voters, ch.Voters, electing.LawCommittee)
+	case voters > 0 && ch.Voters != voters:
+		ch.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, ch.Voters, electing.LawCommittee, voters)
+	case voters == 0 && ch.By == ch.Mode && ch.Voters != ch.All:
+		ch.Warn("recall.voters", "voters", "联名时的全体人数是 %d 人，这里填写的是 %d 人：请核对", ch.All, ch.Voters)
 	}
 }
 
 // checkPetition blocks a petition signed by too small a share of its group (art. 20), and warns if no roll confirms the group's size.
-func (k *checker) checkPetition() {
-	if k.By.Label() == "" {
-		k.Block("form.required", "by", "请选择由谁联名")
+func (ch *checker) checkPetition() {
+	if ch.By.Label() == "" {
+		ch.Block("form.required", "by", "请选择由谁联名")
 		return
 	}
-	if k.All > 0 {
-		committee.CheckElectorate(&k.Findings, k.Rolls, k.By, "all", k.All, k.RollNote)
+	if ch.All > 0 {
+		committee.CheckElectorate(&ch.Findings, ch.Rolls, ch.By, "all", ch.All, ch.RollNote)
 	}
-	t, err := rules.RecallPetition(k.By, k.Signed, k.All)
-	switch roll := k.Rolls.LowerBound(rules.AllVoters); {
+	t, err := rules.RecallPetition(ch.By, ch.Signed, ch.All)
+	switch roll := ch.Rolls.LowerBound(rules.AllVoters); {
 	case err != nil:
-		k.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名的不能多于全体")
+		ch.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名的不能多于全体")
 	case !t.Pass:
-		k.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）", k.Signed, k.All, t.Ratio, t.Least(k.All), t.Article)
-	case roll.Voters > 0 && k.Rolls.LowerBound(k.By).Voters == 0:
-		k.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", k.By.Label(), k.All, roll.Case, roll.Voters)
+		ch.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）", ch.Signed, ch.All, t.Ratio, t.Least(ch.All), t.Article)
+	case roll.Voters > 0 && ch.Rolls.LowerBound(ch.By).Voters == 0:
+		ch.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", ch.By.Label(), ch.All, roll.Case, roll.Voters)
 	}
 }
 
 // checkPeople adds findings unless each person to be recalled is named once, holds the stated office and passes checkEarlierRecalls.
-func (k *checker) checkPeople() {
-	if len(k.People) == 0 {
-		k.Block("form.required", "people", "请填写被提出罢免的成员")
+func (ch *checker) checkPeople() {
+	if len(ch.People) == 0 {
+		ch.Block("form.required", "people", "请填写被提出罢免的成员")
 	}
-	names := k.memberNames()
-	for i, p := range k.People {
+	names := ch.memberNames()
+	for i, p := range ch.People {
 		switch {
 		case strings.TrimSpace(p.Name) == "" || electing.HasName(names[:i], p.Name):
-			k.Block("election.name", "people", "第 %d 位没有写姓名，或者写了两次", i+1)
+			ch.Block("election.name", "people", "第 %d 位没有写姓名，或者写了两次", i+1)
 			continue
 		case !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, p.Office):
-			k.Block("form.required", "people", "请选择%s的职务", p.Name)
+			ch.Block("form.required", "people", "请选择%s的职务", p.Name)
 		}
-		committee.CheckMember(&k.Findings, k.Committee, "people", p.Name)
-		if m, sits := k.Committee.Find(p.Name); sits && m.Office != p.Office {
-			k.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
+		committee.CheckMember(&ch.Findings, ch.Committee, "people", p.Name)
+		if m, sits := ch.Committee.Find(p.Name); sits && m.Office != p.Office {
+			ch.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
 		}
-		k.checkEarlierRecalls(p.Name)
+		ch.checkEarlierRecalls(p.Name)
 	}
 }
 
 // checkEarlierRecalls blocks if a recall of this member is open or failed recently. After a failure, stated new facts make it a warning.
-func (k *checker) checkEarlierRecalls(name string) {
-	for _, e := range k.Earlier {
+func (ch *checker) checkEarlierRecalls(name string) {
+	for _, e := range ch.Earlier {
 		if !electing.HasName(e.People, name) {
 			continue
 		}
 		switch {
 		case e.Again.IsZero():
-			k.Block("recall.running", "people", "对%s的罢免 %s 还没有办结", name, e.Number)
-		case k.Today.After(e.Again):
-		case strings.TrimSpace(k.Fresh) == "":
-			k.Block("recall.again", "fresh", "对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明", name, e.Number, e.Again.Long(), k.Sources.Cite("recall_again"))
+			ch.Block("recall.running", "people", "对%s的罢免 %s 还没有办结", name, e.Number)
+		case ch.Today.After(e.Again):
+		case strings.TrimSpace(ch.Fresh) == "":
+			ch.Block("recall.again", "fresh", "对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明", name, e.Number, e.Again.Long(), ch.Sources.Cite("recall_again"))
 		default:
-			k.Warn("recall.again", "fresh", "对%s的罢免 %s 没有通过：请核实这次提出的是新的事实", name, e.Number)
+			ch.Warn("recall.again", "fresh", "对%s的罢免 %s 没有通过：请核实这次提出的是新的事实", name, e.Number)
 		}
 	}
 }
 
 // checkCall checks the mode, number of voters, day, hours and stations of the vote that is being called.
-func (k *checker) checkCall() {
-	switch known := k.Committee; {
-	case k.Mode.Label() == "":
-		k.Block("form.required", "mode", "请选择投票方式")
-	case known.Known() && known.Mode != k.Mode:
-		k.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), electing.LawCommittee)
+func (ch *checker) checkCall() {
+	switch known := ch.Committee; {
+	case ch.Mode.Label() == "":
+		ch.Block("form.required", "mode", "请选择投票方式")
+	case known.Known() && known.Mode != ch.Mode:
+		ch.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), electing.LawCommittee)
 	}
-	k.checkVoters()
-	notice, latest := int(k.Figures["meeting_notice"]), k.lastVotingDay(k.Figures)
+	ch.checkVoters()
+	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
 	switch {
-	case !k.Day.After(k.Today):
-		k.Block("election.day", "day", "请选择投票日，须晚于今天")
-	case k.Day.After(latest) && k.Today.AddDays(notice).After(latest):
-		k.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）", latest.Long(), k.Sources.Cite("recall_vote"))
-	case k.Day.After(latest):
-		k.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）", latest.Long(), k.Figures["recall_vote"], k.Sources.Cite("recall_vote"))
-	case k.Today.AddDays(notice).After(k.Day):
-		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
+	case !ch.Day.After(ch.Today):
+		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
+	case ch.Day.After(latest) && ch.Today.AddDays(notice).After(latest):
+		ch.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
+	case ch.Day.After(latest):
+		ch.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）", latest.Long(), ch.Figures["recall_vote"], ch.Sources.Cite("recall_vote"))
+	case ch.Today.AddDays(notice).After(ch.Day):
+		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
 	}
-	place := election.Form{Hours: k.Hours, Stations: k.Stations, Voters: k.Voters, Mode: k.Mode}
-	k.Findings = append(k.Findings, election.Check(place, election.Place.Name, k.Figures, k.Today)...)
+	place := election.Form{Hours: ch.Hours, Stations: ch.Stations, Voters: ch.Voters, Mode: ch.Mode}
+	ch.Findings = append(ch.Findings, election.Check(place, election.Place.Name, ch.Figures, ch.Today)...)
 }

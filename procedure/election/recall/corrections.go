@@ -71,10 +71,10 @@ func shortensNotice(p procedure.Progress) bool {
 	return err == nil && (isTooEarly(was.Day, is.Day) || isTooEarly(was.Next, is.Next))
 }
 
-// redraftNotice returns the published notice n as it reads with these facts. Only the notices that call a vote quote any.
-func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
-	if n.What != NoticeVote && n.What != NoticeMoved && n.What != NoticeAgain {
-		return n
+// redraftNotice returns the published notice as it reads with these facts. Only the notices that call a vote quote any.
+func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
+	if notice.What != NoticeVote && notice.What != NoticeMoved && notice.What != NoticeAgain {
+		return notice
 	}
-	return f.Notice(n.What, "", false)
+	return f.Notice(notice.What, "", false)
 }

@@ -225,21 +225,21 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 }
 
 // WriteNotice returns the part of a notice that the workflow does not know: members, reasons, defence, polling places or votes.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
+func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return procedure.Content{}, err
 	}
 	s, err := Fold(before)
-	return procedure.Content{Body: f.noticeBody(n, s)}, err
+	return procedure.Content{Body: f.noticeBody(notice, s)}, err
 }
 
-// noticeBody returns the names and details that follow the text of notice n, or nil if it has none.
-func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
-	if election.IsIncident(n.What) {
-		return f.polling().NoticeBody(n, s.State)
+// noticeBody returns the names and details that follow the text of notice, or nil if it has none.
+func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
+	if election.IsIncident(notice.What) {
+		return f.polling().NoticeBody(notice, s.State)
 	}
-	switch n.What {
+	switch notice.What {
 	case NoticeVote:
 		said := f.Defence
 		if strings.TrimSpace(said) == "" {
@@ -258,7 +258,7 @@ func (f Form) noticeBody(n procedure.Posted, s State) blocks.Body {
 	case electing.NoticeResult:
 		return election.Result(s.State)
 	case electing.NoticeReopened, electing.NoticeSetAside:
-		return election.ReopeningBody(n.What, s.State)
+		return election.ReopeningBody(notice.What, s.State)
 	case committee.NoticeChange:
 		if last := len(s.Votes) - 1; last >= 0 {
 			return blocks.Names(s.Votes[last].Recalled)

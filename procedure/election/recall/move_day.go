@@ -18,16 +18,16 @@ var MoveDay = procedure.Stage{Name: "move_day", Title: "投票改期", Segment: 
 		Closed: "投票日公布以后、投票开始以前才能改期。当天不能投票的，请办理「中止投票」"}}
 
 // checkNewDay checks the day to which the first vote is moved. It may be later than the rules allow, because the street gives a reason.
-func (k *checker) checkNewDay() {
-	notice, latest := int(k.Figures["meeting_notice"]), k.lastVotingDay(k.Figures)
+func (ch *checker) checkNewDay() {
+	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
 	switch {
-	case !k.Next.IsZero():
-		k.Block("election.day", "day", "现在等的是重新投票，它的日期请由选举委员会点「更正」来改")
-	case !k.Day.After(k.Today):
-		k.Block("election.day", "day", "请选择投票日，须晚于今天")
-	case k.Day.After(latest):
-		k.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), k.Sources.Cite("recall_vote"))
-	case k.Today.AddDays(notice).After(k.Day):
-		k.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
+	case !ch.Next.IsZero():
+		ch.Block("election.day", "day", "现在等的是重新投票，它的日期请由选举委员会点「更正」来改")
+	case !ch.Day.After(ch.Today):
+		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
+	case ch.Day.After(latest):
+		ch.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
+	case ch.Today.AddDays(notice).After(ch.Day):
+		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
 	}
 }

@@ -42,103 +42,103 @@ func governs(ctx context.Context, units procedure.Units, who procedure.Filer, co
 }
 
 // checkFiling checks that a new case states reasons, that the filer governs the community, and that the election has a result and is
-// not void already. If the case is a complaint (complains), it also checks the receipt and the complainant or appeal, and sets k.plan.
-func (k *checker) checkFiling(ctx context.Context, complains bool) error {
-	if isBlank(k.Points) {
-		k.Block("form.required", "points", "请写明事实和理由")
+// not void already. If the case is a complaint (complains), it also checks the receipt and the complainant or appeal, and sets ch.plan.
+func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
+	if isBlank(ch.Points) {
+		ch.Block("form.required", "points", "请写明事实和理由")
 	}
-	if k.Community == "" {
-		k.Block("form.required", "community", "请选择社区")
+	if ch.Community == "" {
+		ch.Block("form.required", "community", "请选择社区")
 		return nil
 	}
-	if own, err := governs(ctx, k.reads, k.who, k.Community); err != nil || !own {
-		k.Block("election.community", "community", "这个社区不归您的单位管，请由它所在的街道或者区办理")
+	if own, err := governs(ctx, ch.reads, ch.who, ch.Community); err != nil || !own {
+		ch.Block("election.community", "community", "这个社区不归您的单位管，请由它所在的街道或者区办理")
 		return err
 	}
-	held, rulings, err := k.findElection(ctx)
+	held, rulings, err := ch.findElection(ctx)
 	if err != nil || held == nil {
 		return err
 	}
-	if rulings.Void() && k.Round != Appeal {
-		k.Block("ruling.void", "election", "这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
+	if rulings.Void() && ch.Round != Appeal {
+		ch.Block("ruling.void", "election", "这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
 	}
 	if !complains {
 		return nil
 	}
-	k.checkBallot(*held)
-	if k.Received.IsZero() || k.Received.After(k.today) || k.Received.Before(held.Announced) {
-		k.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天", held.Announced.Long())
+	ch.checkBallot(*held)
+	if ch.Received.IsZero() || ch.Received.After(ch.today) || ch.Received.Before(held.Announced) {
+		ch.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天", held.Announced.Long())
 		return nil
 	}
-	if k.Round == Own {
+	if ch.Round == Own {
 		if !held.State().IsOnFile() {
-			k.Block("ruling.not_filed", "round", "选举还没有备案，不必另外发起：票数录错的，在它的计票页点「更正计票单」；别的内容，在它的办件里点「更正」")
+			ch.Block("ruling.not_filed", "round", "选举还没有备案，不必另外发起：票数录错的，在它的计票页点「更正计票单」；别的内容，在它的办件里点「更正」")
 		}
 		return nil
 	}
-	if err := k.planTimetable(ctx); err != nil {
+	if err := ch.planTimetable(ctx); err != nil {
 		return err
 	}
-	if k.Round == Appeal {
-		return k.checkAppeal(ctx, rulings)
+	if ch.Round == Appeal {
+		return ch.checkAppeal(ctx, rulings)
 	}
-	if isBlank(k.By) {
-		k.Block("form.required", "by", "请填写申诉人的姓名")
+	if isBlank(ch.By) {
+		ch.Block("form.required", "by", "请填写申诉人的姓名")
 	}
-	if slices.ContainsFunc(k.Accused, isBlank) {
-		k.Block("election.name", "accused", "被申诉的人没有写姓名")
+	if slices.ContainsFunc(ch.Accused, isBlank) {
+		ch.Block("election.name", "accused", "被申诉的人没有写姓名")
 	}
-	if k.AgainstStreet && k.who.Actor.Role != procedure.GovernmentOffice {
-		k.Fine("ruling.district", "against_street", "申诉涉及街道，登记以后由区政府办处理")
+	if ch.AgainstStreet && ch.who.Actor.Role != procedure.GovernmentOffice {
+		ch.Fine("ruling.district", "against_street", "申诉涉及街道，登记以后由区政府办处理")
 	}
 	return nil
 }
 
-// planTimetable sets k.plan to the deciding stage, with its due day counted from the receipt of the complaint.
-func (k *checker) planTimetable(ctx context.Context) error {
-	t := procedure.Timetable{Seats: k.reads, Calendar: k.cal, Who: k.who, Figures: k.pack.Values(), Sources: k.pack.Local, Communities: []string{k.Community}}
-	level := Facts{District: k.AgainstStreet || k.who.Actor.Role == procedure.GovernmentOffice}.Level()
-	t.Stage(ctx, level.Decide, k.Received.Start())
-	k.plan = t.Plan
+// planTimetable sets ch.plan to the deciding stage, with its due day counted from the receipt of the complaint.
+func (ch *checker) planTimetable(ctx context.Context) error {
+	t := procedure.Timetable{Seats: ch.reads, Calendar: ch.cal, Who: ch.who, Figures: ch.pack.Values(), Sources: ch.pack.Local, Communities: []string{ch.Community}}
+	level := Facts{District: ch.AgainstStreet || ch.who.Actor.Role == procedure.GovernmentOffice}.Level()
+	t.Stage(ctx, level.Decide, ch.Received.Start())
+	ch.plan = t.Plan
 	return t.Err
 }
 
 // findElection returns the election that the form names, with its rulings. If the form names none with a result, it adds a blocking
 // finding and returns nil; for an empty field it also proposes the latest election.
-func (k *checker) findElection(ctx context.Context) (*election.Held, electing.Rulings, error) {
-	filed, err := committee.ClaimAndListCases(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
+func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.Rulings, error) {
+	filed, err := committee.ClaimAndListCases(ctx, ch.reads, ch.Community, election.Kind, committee.ByElection)
 	if err != nil {
 		return nil, nil, err
 	}
 	for _, f := range slices.Backward(filed) {
-		if k.Election != "" && f.Number != k.Election {
+		if ch.Election != "" && f.Number != ch.Election {
 			continue
 		}
-		held, err := election.ReadHeld(ctx, k.reads, f)
+		held, err := election.ReadHeld(ctx, ch.reads, f)
 		switch {
 		case err != nil:
 			return nil, nil, err
-		case k.Election == "" && held.Announced.IsZero():
+		case ch.Election == "" && held.Announced.IsZero():
 			continue
-		case k.Election == "":
-			k.proposed["election"] = f.Number
-			k.Block("form.required", "election", "请填写选举的办件编号：最近一次是 %s", f.Number)
+		case ch.Election == "":
+			ch.proposed["election"] = f.Number
+			ch.Block("form.required", "election", "请填写选举的办件编号：最近一次是 %s", f.Number)
 			return nil, nil, nil
 		case held.Announced.IsZero():
-			k.Block("ruling.no_result", "election", "这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
+			ch.Block("ruling.no_result", "election", "这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
 			return nil, nil, nil
 		}
-		rulings, err := election.RulingsOn(ctx, k.reads, f.Number)
+		rulings, err := election.RulingsOn(ctx, ch.reads, f.Number)
 		return &held, rulings, err
 	}
-	k.Block("ruling.election", "election", "这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
+	ch.Block("ruling.election", "election", "这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
 	return nil, nil, nil
 }
 
 // checkAppeal blocks a request for review (复核) unless the district files it in time, for a decided complaint that has had no review.
-func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) error {
-	if k.who.Actor.Role != procedure.GovernmentOffice {
-		k.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
+func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) error {
+	if ch.who.Actor.Role != procedure.GovernmentOffice {
+		ch.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
 		return nil
 	}
 	var decided []string
@@ -146,110 +146,110 @@ func (k *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) err
 		if r.Kind != electing.Complaint {
 			continue
 		}
-		f, err := findComplaint(ctx, k.reads, r.Case)
+		f, err := findComplaint(ctx, ch.reads, r.Case)
 		switch {
 		case err != nil:
 			return err
-		case f.Round == Appeal && f.Appeals == k.Appeals:
-			k.Block("ruling.appealed", "appeals", "这件申诉已经申请过复核：%s", r.Case)
+		case f.Round == Appeal && f.Appeals == ch.Appeals:
+			ch.Block("ruling.appealed", "appeals", "这件申诉已经申请过复核：%s", r.Case)
 			return nil
 		case f.Round != Appeal && !r.Pending:
 			decided = append(decided, r.Case)
 		}
 	}
-	if !slices.Contains(decided, k.Appeals) {
-		if len(decided) == 1 && k.Appeals == "" {
-			k.proposed["appeals"] = decided[0]
+	if !slices.Contains(decided, ch.Appeals) {
+		if len(decided) == 1 && ch.Appeals == "" {
+			ch.proposed["appeals"] = decided[0]
 		}
-		k.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s", cmp.Or(strings.Join(decided, "、"), "没有"))
+		ch.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s", cmp.Or(strings.Join(decided, "、"), "没有"))
 		return nil
 	}
-	first := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == k.Appeals })]
+	first := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == ch.Appeals })]
 	if first.Scope != "" {
-		k.Warn("ruling.irreversible", "appeals", "%s", Irreversible)
+		ch.Warn("ruling.irreversible", "appeals", "%s", Irreversible)
 	}
 	at := first.At
-	days := k.pack.Values()[AppealFigure]
-	last, err := k.cal.Deadline(at, calendar.Within(calendar.Days(int(days))), nil)
+	days := ch.pack.Values()[AppealFigure]
+	last, err := ch.cal.Deadline(at, calendar.Within(calendar.Days(int(days))), nil)
 	switch {
 	case err != nil:
-	case k.Received.Before(calendar.DateOf(at)):
-		k.Block("ruling.received", "received", "处理决定是%s作出的，复核申请不能早于这一天", calendar.DateOf(at).Long())
-	case k.Received.After(last.Day):
-		k.Block("ruling.appeal_late", "received", "复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉", last.Day.Long(), days, k.pack.Local.Cite(AppealFigure))
+	case ch.Received.Before(calendar.DateOf(at)):
+		ch.Block("ruling.received", "received", "处理决定是%s作出的，复核申请不能早于这一天", calendar.DateOf(at).Long())
+	case ch.Received.After(last.Day):
+		ch.Block("ruling.appeal_late", "received", "复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉", last.Day.Long(), days, ch.pack.Local.Cite(AppealFigure))
 	}
 	return err
 }
 
 // checkAnnulment checks an annulment's scope, ground and reason, and blocks it if the election is void or superseded already. It
-// proposes values for empty fields, and sets k.derived to the winners who lose their seats and the repeated election's first step.
-func (k *checker) checkAnnulment(ctx context.Context) error {
-	held, rulings, err := k.findElection(ctx)
+// proposes values for empty fields, and sets ch.derived to the winners who lose their seats and the repeated election's first step.
+func (ch *checker) checkAnnulment(ctx context.Context) error {
+	held, rulings, err := ch.findElection(ctx)
 	if err != nil || held == nil {
 		return err
 	}
 	if rulings.Void() {
-		k.Block("ruling.void", "scope", "这次选举已经认定无效，不必再认定。请点「不认定无效」")
+		ch.Block("ruling.void", "scope", "这次选举已经认定无效，不必再认定。请点「不认定无效」")
 		return nil
 	}
-	if err := k.checkNotSuperseded(ctx); err != nil {
+	if err := ch.checkNotSuperseded(ctx); err != nil {
 		return err
 	}
 	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
-	if err := k.proposeAnnulment(ctx, seated); err != nil {
+	if err := ch.proposeAnnulment(ctx, seated); err != nil {
 		return err
 	}
 	switch {
-	case isBlank(k.Reason):
-		k.Block("form.required", "reason", "请写明理由，它随公告公布")
-	case k.Phone != "" && strings.Contains(k.Reason, k.Phone):
-		k.Block("ruling.private", "reason", "理由随公告公布，请删去申诉人的电话")
-	case k.By != "" && strings.Contains(k.Reason, k.By):
-		k.Warn("ruling.private", "reason", "理由随公告公布，请不要写出是谁申诉的")
+	case isBlank(ch.Reason):
+		ch.Block("form.required", "reason", "请写明理由，它随公告公布")
+	case ch.Phone != "" && strings.Contains(ch.Reason, ch.Phone):
+		ch.Block("ruling.private", "reason", "理由随公告公布，请删去申诉人的电话")
+	case ch.By != "" && strings.Contains(ch.Reason, ch.By):
+		ch.Warn("ruling.private", "reason", "理由随公告公布，请不要写出是谁申诉的")
 	}
-	if k.Scope != electing.Whole && k.Scope != electing.Offices && k.Scope != electing.Winners {
-		k.Block("form.required", "scope", "请选择哪些无效")
+	if ch.Scope != electing.Whole && ch.Scope != electing.Offices && ch.Scope != electing.Winners {
+		ch.Block("form.required", "scope", "请选择哪些无效")
 		return nil
 	}
-	_, known := grounds[k.Ground]
-	switch from := k.restartStep(); {
-	case k.Scope != electing.Winners && !known:
-		k.Block("form.required", "ground", "请选择属于哪种情形")
+	_, known := grounds[ch.Ground]
+	switch from := ch.restartStep(); {
+	case ch.Scope != electing.Winners && !known:
+		ch.Block("form.required", "ground", "请选择属于哪种情形")
 	case !slices.Contains([]electing.Step{electing.FromCommittee, electing.FromCandidates, electing.FromVote}, from):
-		k.Block("form.required", "from", "请选择从哪一步重新开始")
-	case from == electing.FromCommittee && k.Scope != electing.Whole:
-		k.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
-	case k.Scope != electing.Whole && !held.Final:
-		k.Block("ruling.unfinished", "scope", "这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
+		ch.Block("form.required", "from", "请选择从哪一步重新开始")
+	case from == electing.FromCommittee && ch.Scope != electing.Whole:
+		ch.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
+	case ch.Scope != electing.Whole && !held.Final:
+		ch.Block("ruling.unfinished", "scope", "这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
 	}
-	k.derived = map[string]any{"winners": k.resolveUnseated(seated), "from": k.restartStep()}
+	ch.derived = map[string]any{"winners": ch.resolveUnseated(seated), "from": ch.restartStep()}
 	return nil
 }
 
 // checkNotSuperseded refuses to annul an election after the community has begun to elect its next committee.
-func (k *checker) checkNotSuperseded(ctx context.Context) error {
-	filed, err := committee.ClaimAndListCases(ctx, k.reads, k.Community, election.Kind, committee.ByElection)
-	at := slices.IndexFunc(filed, func(f procedure.Filed) bool { return f.Number == k.Election })
+func (ch *checker) checkNotSuperseded(ctx context.Context) error {
+	filed, err := committee.ClaimAndListCases(ctx, ch.reads, ch.Community, election.Kind, committee.ByElection)
+	at := slices.IndexFunc(filed, func(f procedure.Filed) bool { return f.Number == ch.Election })
 	for _, f := range filed[at+1:] {
 		if f.Kind == election.Kind && (f.State.Open() || f.State == procedure.Completed) {
-			k.Block("ruling.superseded", "scope", "这个社区已经再次换届（%s），原来的选举不再认定无效。请点「不认定无效」，写明处理意见", f.Number)
+			ch.Block("ruling.superseded", "scope", "这个社区已经再次换届（%s），原来的选举不再认定无效。请点「不认定无效」，写明处理意见", f.Number)
 		}
 	}
 	return err
 }
 
-// proposeAnnulment proposes for empty fields: as reason, the decider's opinion or else k.Points; as void winners, the accused in seated.
-func (k *checker) proposeAnnulment(ctx context.Context, seated []election.Member) error {
-	if k.Reason == "" {
-		s, err := procedure.ReadState(ctx, k.reads, k.who.Case, Fold)
+// proposeAnnulment proposes for empty fields: as reason, the decider's opinion or else ch.Points; as void winners, the accused in seated.
+func (ch *checker) proposeAnnulment(ctx context.Context, seated []election.Member) error {
+	if ch.Reason == "" {
+		s, err := procedure.ReadState(ctx, ch.reads, ch.who.Case, Fold)
 		if err != nil {
 			return err
 		}
-		k.proposed["reason"] = cmp.Or(s.Reason, k.Points)
+		ch.proposed["reason"] = cmp.Or(s.Reason, ch.Points)
 	}
-	accused := namesWhere(seated, func(m election.Member) bool { return electing.HasName(k.Accused, m.Name) })
-	if k.Scope == electing.Winners && len(k.Winners) == 0 && len(accused) > 0 {
-		k.proposed["winners"] = accused
+	accused := namesWhere(seated, func(m election.Member) bool { return electing.HasName(ch.Accused, m.Name) })
+	if ch.Scope == electing.Winners && len(ch.Winners) == 0 && len(accused) > 0 {
+		ch.proposed["winners"] = accused
 	}
 	return nil
 }
@@ -265,43 +265,43 @@ func namesWhere(members []election.Member, keep func(election.Member) bool) []st
 }
 
 // resolveUnseated returns the names of those in seated who lose their seats. It blocks offices or winners that do not match the result.
-func (k *checker) resolveUnseated(seated []election.Member) []string {
+func (ch *checker) resolveUnseated(seated []election.Member) []string {
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
-	switch k.Scope {
+	switch ch.Scope {
 	case electing.Offices:
-		if len(k.Offices) == 0 {
-			k.Block("form.required", "offices", "请选择哪些职务的选举无效")
+		if len(ch.Offices) == 0 {
+			ch.Block("form.required", "offices", "请选择哪些职务的选举无效")
 		}
-		for _, o := range k.Offices {
+		for _, o := range ch.Offices {
 			if !slices.ContainsFunc(seated, func(m election.Member) bool { return m.Office == o }) {
-				k.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效", cmp.Or(o.Label(), "这个职务"))
+				ch.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效", cmp.Or(o.Label(), "这个职务"))
 			}
 		}
-		lose := namesWhere(seated, func(m election.Member) bool { return slices.Contains(k.Offices, m.Office) })
+		lose := namesWhere(seated, func(m election.Member) bool { return slices.Contains(ch.Offices, m.Office) })
 		if len(lose) > 0 && len(lose) == len(everybody) {
-			k.Block("ruling.scope", "scope", "全部职务的选举都无效的，请选择整个选举无效")
+			ch.Block("ruling.scope", "scope", "全部职务的选举都无效的，请选择整个选举无效")
 		}
 		return lose
 	case electing.Winners:
-		if len(k.Winners) == 0 || slices.ContainsFunc(k.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
-			k.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s", strings.Join(everybody, "、"))
+		if len(ch.Winners) == 0 || slices.ContainsFunc(ch.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
+			ch.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s", strings.Join(everybody, "、"))
 		}
-		return namesWhere(seated, func(m election.Member) bool { return electing.HasName(k.Winners, m.Name) })
+		return namesWhere(seated, func(m election.Member) bool { return electing.HasName(ch.Winners, m.Name) })
 	}
 	return everybody
 }
 
-// checkRepeatDay sets k.Findings to the findings that filing the repeated election for the form's day would bring.
-func (k *checker) checkRepeatDay(ctx context.Context) error {
-	held, err := election.FindHeld(ctx, k.reads, k.Election)
+// checkRepeatDay sets ch.Findings to the findings that filing the repeated election for the form's day would bring.
+func (ch *checker) checkRepeatDay(ctx context.Context) error {
+	held, err := election.FindHeld(ctx, ch.reads, ch.Election)
 	if err != nil {
 		return err
 	}
-	next := election.Form{Community: k.Community, Repeats: k.who.Case, Day: k.Day, Partial: held.Asked.Partial || k.Scope != electing.Whole}
+	next := election.Form{Community: ch.Community, Repeats: ch.who.Case, Day: ch.Day, Partial: held.Asked.Partial || ch.Scope != electing.Whole}
 	if held.Asked.Partial { // its repetition keeps both
 		next.Version, next.Mode = held.Asked.Version, held.Asked.Mode
 	}
-	next.Enrolled = next.Partial && next.HasOwnRoll(k.pack.Values())
-	k.Findings, err = next.CheckRepeat(ctx, k.reads, k.who, k.now)
+	next.Enrolled = next.Partial && next.HasOwnRoll(ch.pack.Values())
+	ch.Findings, err = next.CheckRepeat(ctx, ch.reads, ch.who, ch.now)
 	return err
 }

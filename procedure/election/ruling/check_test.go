@@ -169,8 +169,8 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-		texts := slicex.Map(facts.Notices(tc.stage.Name, tc.answer, r.figures()), func(n procedure.Posted) string {
-			return n.Signed + " " + n.Title + " " + n.Text
+		texts := slicex.Map(facts.Notices(tc.stage.Name, tc.answer, r.figures()), func(notice procedure.Posted) string {
+			return notice.Signed + " " + notice.Title + " " + notice.Text
 		})
 		assert.Regexp(t, tc.want, strings.Join(texts, " "))
 	}

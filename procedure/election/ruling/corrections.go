@@ -48,21 +48,21 @@ func changesWholeAnnulment(p procedure.Progress) bool {
 	return err == nil && (was.Scope == electing.Whole) != (is.Scope == electing.Whole)
 }
 
-// redraftNotice returns the sentences of the published notice n that quote these facts.
-func (f Facts) redraftNotice(n procedure.Posted) procedure.Posted {
-	switch n.What {
+// redraftNotice returns the sentences of the published notice that quote these facts.
+func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
+	switch notice.What {
 	case electing.NoticeAnnulled:
 		return f.AnnulmentNotice()
 	case electing.NoticeReseated:
 		return f.reseatingNotice()
 	case electing.NoticeDecided:
 		var d decided
-		if json.Unmarshal(n.Facts, &d) != nil || d.Stage == "" {
-			return f.redraftFormerDecision(n)
+		if json.Unmarshal(notice.Facts, &d) != nil || d.Stage == "" {
+			return f.redraftFormerDecision(notice)
 		}
 		return f.complaintNotice(d)
 	}
-	return n
+	return notice
 }
 
 // postponementCorrections returns what follows when a value of a postponement is corrected.

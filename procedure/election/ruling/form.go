@@ -140,18 +140,18 @@ func (f Facts) Finding() string {
 
 // AnnulmentNotice returns the notice of an annulment. Its reason and names are added when it is recorded.
 func (f Facts) AnnulmentNotice() procedure.Posted {
-	n := procedure.Posted{What: electing.NoticeAnnulled, Title: f.Name + "：选举无效公告", Signed: f.Host, Text: "经查，" + f.Name}
+	notice := procedure.Posted{What: electing.NoticeAnnulled, Title: f.Name + "：选举无效公告", Signed: f.Host, Text: "经查，" + f.Name}
 	if f.Scope == electing.Winners {
-		n.Title = f.Name + "：当选无效公告"
-		n.Text += "中有人当选无效，缺额重新选举，其他人的当选有效。"
-		return n
+		notice.Title = f.Name + "：当选无效公告"
+		notice.Text += "中有人当选无效，缺额重新选举，其他人的当选有效。"
+		return notice
 	}
-	n.Text += "中，" + grounds[f.Ground].words + "，现认定" + f.Finding()
+	notice.Text += "中，" + grounds[f.Ground].words + "，现认定" + f.Finding()
 	if f.Scope != electing.Whole {
-		n.Text += "，其他职务的选举有效"
+		notice.Text += "，其他职务的选举有效"
 	}
-	n.Text += "。重新选举的日期另行公告。"
-	return n
+	notice.Text += "。重新选举的日期另行公告。"
+	return notice
 }
 
 // decided holds the facts of the notice of a decision: what the written answer repeats, and the inputs of its wording.
@@ -169,9 +169,9 @@ func (f Facts) complaintNotice(d decided) procedure.Posted {
 		title = "申诉处理结果公告"
 		decision += fmt.Sprintf("\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", d.AppealDays)
 	}
-	n := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host, Text: f.receiptSentence() + decision}
+	notice := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host, Text: f.receiptSentence() + decision}
 	d.Election, d.Decision = f.Name, decision
-	return n.WithFacts(d)
+	return notice.WithFacts(d)
 }
 
 // decisionSentence says with which outcome the complaint or its review has ended.
@@ -235,12 +235,12 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 }
 
 // WriteNotice returns the reason and the unseated winners for the notice of an annulment, or the true winners after a recount.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
+func (intake) WriteNotice(notice procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
-	if n.What == electing.NoticeReseated {
+	if notice.What == electing.NoticeReseated {
 		return procedure.Content{Body: f.reseatingRows()}, err
 	}
-	if err != nil || n.What != electing.NoticeAnnulled {
+	if err != nil || notice.What != electing.NoticeAnnulled {
 		return procedure.Content{}, err
 	}
 	body := blocks.Join(blocks.Pair("理由", f.Reason), blocks.NamesRow("当选无效", f.Winners))

@@ -9,13 +9,13 @@ import (
 
 // redraftFormerDecision redrafts a decision that an earlier release recorded without the inputs of its wording. Only an
 // annulment can be worded again, and the right of appeal is taken from the published text.
-func (f Facts) redraftFormerDecision(n procedure.Posted) procedure.Posted {
-	drafted := procedure.Posted{Title: n.Title, Text: f.receiptSentence()}
+func (f Facts) redraftFormerDecision(notice procedure.Posted) procedure.Posted {
+	drafted := procedure.Posted{Title: notice.Title, Text: f.receiptSentence()}
 	if f.Scope == "" {
 		return drafted
 	}
 	decision := f.decisionSentence(f.Outcome(f.Level().Annul.Name, procedure.Submit))
-	if _, rightOfAppeal, has := strings.Cut(n.Text, "\n"); has {
+	if _, rightOfAppeal, has := strings.Cut(notice.Text, "\n"); has {
 		decision += "\n" + rightOfAppeal
 	}
 	drafted.Text += decision

@@ -38,22 +38,22 @@ func (i intake) asIntake() procedure.Intake {
 
 // Check validates the form at its stage: the filing, what is declared void, or the day of the repeated election.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	k := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
+	ch := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
 	var err error
-	if k.pack, k.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
+	if ch.pack, ch.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
 		return procedure.Check{}, err
 	}
 	switch who.Stage {
 	case "":
-		err = k.checkFiling(ctx, i.definition().Kind == electing.Complaint)
+		err = ch.checkFiling(ctx, i.definition().Kind == electing.Complaint)
 	case Street.Reseat.Name, District.Reseat.Name:
-		err = k.checkReseating(ctx)
+		err = ch.checkReseating(ctx)
 	case Repeat.Name:
-		err = k.checkRepeatDay(ctx)
+		err = ch.checkRepeatDay(ctx)
 	default:
-		err = k.checkAnnulment(ctx)
+		err = ch.checkAnnulment(ctx)
 	}
-	return procedure.Check{Findings: k.Findings, Proposed: k.proposed, Derived: k.derived, Plan: k.plan}, err
+	return procedure.Check{Findings: ch.Findings, Proposed: ch.proposed, Derived: ch.derived, Plan: ch.plan}, err
 }
 
 // Inherit copies into a request for review the complaint's Accused and AgainstStreet, and its complainant unless raw names another.

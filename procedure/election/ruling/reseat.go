@@ -34,71 +34,71 @@ func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage 
 }
 
 // checkBallot blocks a complaint about a ballot whose result does not stand, and proposes the last ballot if it names none.
-func (k *checker) checkBallot(held election.Held) {
+func (ch *checker) checkBallot(held election.Held) {
 	s := held.State()
 	switch {
-	case k.Ballot == 0:
-		k.proposed["ballot"] = s.LastCount().Ballot
-	case k.Ballot != s.Reopened && !slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.Ballot == k.Ballot }):
-		k.Block("ruling.ballot", "ballot", "第 %d 次投票没有公布过结果，或者已经作废", k.Ballot)
+	case ch.Ballot == 0:
+		ch.proposed["ballot"] = s.LastCount().Ballot
+	case ch.Ballot != s.Reopened && !slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.Ballot == ch.Ballot }):
+		ch.Block("ruling.ballot", "ballot", "第 %d 次投票没有公布过结果，或者已经作废", ch.Ballot)
 	}
 }
 
 // checkReseating checks that the result is on file, and that each seat goes from a winner to a person who can hold it.
-func (k *checker) checkReseating(ctx context.Context) error {
-	held, rulings, err := k.findElection(ctx)
+func (ch *checker) checkReseating(ctx context.Context) error {
+	held, rulings, err := ch.findElection(ctx)
 	if err != nil || held == nil {
 		return err
 	}
 	switch {
 	case !held.State().IsOnFile():
-		k.Block("ruling.not_filed", "reseated", "选举还没有备案：请点「不更正」，在选举的计票页点「更正计票单」，由系统重新判定当选")
+		ch.Block("ruling.not_filed", "reseated", "选举还没有备案：请点「不更正」，在选举的计票页点「更正计票单」，由系统重新判定当选")
 		return nil
-	case len(k.Reseated) == 0 && k.Voters == 0 && isBlank(k.Erratum):
-		k.Block("form.required", "reseated", "请写明谁没有当选、谁当选；当选人不变的，填写名单人数或者其他更正")
+	case len(ch.Reseated) == 0 && ch.Voters == 0 && isBlank(ch.Erratum):
+		ch.Block("form.required", "reseated", "请写明谁没有当选、谁当选；当选人不变的，填写名单人数或者其他更正")
 	}
-	k.checkRollSize(*held)
+	ch.checkRollSize(*held)
 	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	var named []string
-	for _, row := range k.Reseated {
+	for _, row := range ch.Reseated {
 		at := slices.IndexFunc(seated, func(m election.Member) bool { return m.Name == row.Announced })
 		switch {
 		case electing.HasName(named, row.Announced) || electing.HasName(named, row.Winner):
-			k.Block("ruling.reseated", "reseated", "%.30s或者%.30s写了两次", row.Announced, row.Winner)
+			ch.Block("ruling.reseated", "reseated", "%.30s或者%.30s写了两次", row.Announced, row.Winner)
 		case at < 0:
-			k.Block("ruling.reseated", "reseated", "%.30s不是现在的当选人。当选的是：%s", row.Announced, strings.Join(everybody, "、"))
+			ch.Block("ruling.reseated", "reseated", "%.30s不是现在的当选人。当选的是：%s", row.Announced, strings.Join(everybody, "、"))
 		default:
-			k.checkTrueWinner(*held, row, seated[at].Office, everybody)
+			ch.checkTrueWinner(*held, row, seated[at].Office, everybody)
 		}
 		named = append(named, row.Announced, row.Winner)
 	}
-	k.checkReseatedCommittee(*held, everybody)
-	return k.checkNotSuperseded(ctx)
+	ch.checkReseatedCommittee(*held, everybody)
+	return ch.checkNotSuperseded(ctx)
 }
 
 // checkRollSize blocks a corrected number of voters with which a ballot would be impossible, or short of its quorum.
-func (k *checker) checkRollSize(held election.Held) {
+func (ch *checker) checkRollSize(held election.Held) {
 	for _, c := range held.State().Standing() {
-		if k.Voters == 0 || c.Tally == nil || c.State != rules.ElectionValid {
+		if ch.Voters == 0 || c.Tally == nil || c.State != rules.ElectionValid {
 			continue
 		}
 		switch t, tested := c.Tally.Result.Turnout(); {
-		case k.Voters < c.Issued:
-			k.Block("ruling.voters", "voters", "第 %d 次投票发出了 %d 张选票，名单上的人不会更少", c.Ballot, c.Issued)
-		case tested && !t.OK(t.Part, k.Voters):
-			k.Block("ruling.voters", "voters", "名单上有 %d 人的，须有 %d 人投票，而第 %d 次投票只有 %d 人，选举不成立。请点「不更正」，改为「认定选举无效」",
-				k.Voters, t.Least(k.Voters), c.Ballot, t.Part)
+		case ch.Voters < c.Issued:
+			ch.Block("ruling.voters", "voters", "第 %d 次投票发出了 %d 张选票，名单上的人不会更少", c.Ballot, c.Issued)
+		case tested && !t.OK(t.Part, ch.Voters):
+			ch.Block("ruling.voters", "voters", "名单上有 %d 人的，须有 %d 人投票，而第 %d 次投票只有 %d 人，选举不成立。请点「不更正」，改为「认定选举无效」",
+				ch.Voters, t.Least(ch.Voters), c.Ballot, t.Part)
 		}
 	}
 }
 
 // checkTrueWinner blocks a row unless its winner stood or was written in for the office, can be elected, and has enough votes.
 // everybody are the present winners.
-func (k *checker) checkTrueWinner(held election.Held, row electing.Reseat, office rules.Office, everybody []string) {
+func (ch *checker) checkTrueWinner(held election.Held, row electing.Reseat, office rules.Office, everybody []string) {
 	barred := slices.Concat(everybody, held.Asked.Barred, held.Asked.Retired, held.Asked.Died, held.Asked.Disqualified)
 	for _, c := range slices.Backward(held.State().Standing()) {
-		if c.Tally == nil || (k.Ballot != 0 && c.Ballot != k.Ballot) || !wasVotedFor(c.Tally.Sheet, office, row.Winner) {
+		if c.Tally == nil || (ch.Ballot != 0 && c.Ballot != ch.Ballot) || !wasVotedFor(c.Tally.Sheet, office, row.Winner) {
 			continue
 		}
 		need := int64(1)
@@ -108,13 +108,13 @@ func (k *checker) checkTrueWinner(held election.Held, row electing.Reseat, offic
 			}
 		}
 		if electing.HasName(barred, row.Winner) {
-			k.Block("ruling.reseated", "reseated", "%s已经当选，或者不能当选", row.Winner)
+			ch.Block("ruling.reseated", "reseated", "%s已经当选，或者不能当选", row.Winner)
 		} else if row.Votes < need || row.Votes > c.Returned {
-			k.Block("ruling.reseated", "reseated", "%s得 %d 票：当选至少要 %d 票，收回的选票是 %d 张。没有人当选的，请改为认定无效", row.Winner, row.Votes, need, c.Returned)
+			ch.Block("ruling.reseated", "reseated", "%s得 %d 票：当选至少要 %d 票，收回的选票是 %d 张。没有人当选的，请改为认定无效", row.Winner, row.Votes, need, c.Returned)
 		}
 		return
 	}
-	k.Block("ruling.reseated", "reseated", "计票单上%s一栏没有%.30s，请照选举结果公告填写姓名", office.Label(), row.Winner)
+	ch.Block("ruling.reseated", "reseated", "计票单上%s一栏没有%.30s，请照选举结果公告填写姓名", office.Label(), row.Winner)
 }
 
 func wasVotedFor(sheet rules.CountSheet, office rules.Office, name string) bool {
@@ -126,35 +126,35 @@ func wasVotedFor(sheet rules.CountSheet, office rules.Office, name string) bool 
 
 // checkReseatedCommittee blocks a correction that seats close relatives together, or unseats the last woman (art. 8). everybody are
 // the present winners.
-func (k *checker) checkReseatedCommittee(held election.Held, everybody []string) {
-	terms, _ := held.Asked.Election(k.pack.Values()) // the rule plays no part
-	after := slicex.Map(everybody, electing.Rulings{{Reseated: k.Reseated}}.TrueWinner)
+func (ch *checker) checkReseatedCommittee(held election.Held, everybody []string) {
+	terms, _ := held.Asked.Election(ch.pack.Values()) // the rule plays no part
+	after := slicex.Map(everybody, electing.Rulings{{Reseated: ch.Reseated}}.TrueWinner)
 	for _, pair := range terms.Relatives {
 		if electing.HasName(after, pair[0]) && electing.HasName(after, pair[1]) {
-			k.Block("ruling.reseated", "reseated", "%s和%s是近亲属，不能同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])
+			ch.Block("ruling.reseated", "reseated", "%s和%s是近亲属，不能同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])
 		}
 	}
 	isWoman := func(name string) bool { return electing.HasName(terms.Women, name) }
 	if !held.Asked.Partial && slices.ContainsFunc(everybody, isWoman) && !slices.ContainsFunc(after, isWoman) {
-		k.Warn("ruling.woman", "reseated", "更正以后，当选的候选人里没有妇女（居民委员会组织法第八条）。另选的人里也没有的，请改为认定无效")
+		ch.Warn("ruling.woman", "reseated", "更正以后，当选的候选人里没有妇女（居民委员会组织法第八条）。另选的人里也没有的，请改为认定无效")
 	}
 }
 
 // reseatingNotice returns the notice that corrects a filed result. Names and other texts are added when it is recorded.
 func (f Facts) reseatingNotice() procedure.Posted {
-	n := procedure.Posted{What: electing.NoticeReseated, Title: f.Name + "：当选人更正公告", Signed: f.Host}
+	notice := procedure.Posted{What: electing.NoticeReseated, Title: f.Name + "：当选人更正公告", Signed: f.Host}
 	if f.Voters > 0 {
-		n.Text = fmt.Sprintf("%s的名单人数原为 %d 人，现为 %d 人，选举仍然有效。", f.Name, f.Announced, f.Voters)
+		notice.Text = fmt.Sprintf("%s的名单人数原为 %d 人，现为 %d 人，选举仍然有效。", f.Name, f.Announced, f.Voters)
 	}
 	switch {
 	case f.SameWinners:
-		n.Title, n.Text = f.Name+"：选举结果更正公告", "经核实，已经公布的结果有误，现予更正，当选人不变。"+n.Text
+		notice.Title, notice.Text = f.Name+"：选举结果更正公告", "经核实，已经公布的结果有误，现予更正，当选人不变。"+notice.Text
 	case f.Own:
-		n.Text += "经核实，" + f.Name + "的当选人更正如下，其他人的当选有效："
+		notice.Text += "经核实，" + f.Name + "的当选人更正如下，其他人的当选有效："
 	default:
-		n.Text += "经重新清点，" + f.Name + "的当选人更正如下，其他人的当选有效："
+		notice.Text += "经重新清点，" + f.Name + "的当选人更正如下，其他人的当选有效："
 	}
-	return n
+	return notice
 }
 
 // reseatingRows returns the part of that notice which names people.

@@ -34,15 +34,15 @@ type checker struct {
 }
 
 // blockOnRuleError adds any non-nil error as a blocking finding at field. A rules.Error keeps its own code.
-func (k *checker) blockOnRuleError(field string, err error) {
+func (ch *checker) blockOnRuleError(field string, err error) {
 	if own, ok := errors.AsType[*rules.Error](err); ok {
-		k.Block(own.Code, field, "%s", own.Text)
+		ch.Block(own.Code, field, "%s", own.Text)
 	} else if err != nil {
-		k.Block("grant.rule", field, "%v", err)
+		ch.Block("grant.rule", field, "%v", err)
 	}
 }
 
-func (k *checker) packFigure(key string) int64 { return k.Pack.Figures[key].Value }
+func (ch *checker) packFigure(key string) int64 { return ch.Pack.Figures[key].Value }
 
 // stageCheck holds the functions that process the form at a stage. Only check is required.
 type stageCheck struct {
@@ -73,14 +73,14 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.propose != nil {
 		result.Proposed = at.propose(&checker{Context: c, form: f})
 	}
-	k := checker{Context: c, form: f}
-	at.check(&k)
-	result.Findings = k.Findings
-	result.Derived = k.derived
+	ch := checker{Context: c, form: f}
+	at.check(&ch)
+	result.Findings = ch.Findings
+	result.Derived = ch.derived
 
 	switch stage {
 	case Notice.Name:
-		k.postponeProjects(&result)
+		ch.postponeProjects(&result)
 	case Screening.Name:
 		result.Next = f.describeAfterScreening()
 	}
@@ -88,9 +88,9 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 }
 
 // postponeProjects proposes a later time of the same length for projects that would begin before the call can close.
-func (k *checker) postponeProjects(result *procedure.Check) {
-	f := k.form
-	closing := k.earliestClosing(k.Today)
+func (ch *checker) postponeProjects(result *procedure.Check) {
+	f := ch.form
+	closing := ch.earliestClosing(ch.Today)
 	if f.From.IsZero() || f.Until.IsZero() || closing.Before(f.From) {
 		return
 	}
@@ -116,79 +116,79 @@ func (f Form) describeAfterScreening() string {
 }
 
 // filingDefaults returns the rule pack's score table as the suggested value of the field criteria, or nil if the form has criteria.
-func (k *checker) filingDefaults() map[string]any {
-	if len(k.form.Criteria) > 0 {
+func (ch *checker) filingDefaults() map[string]any {
+	if len(ch.form.Criteria) > 0 {
 		return nil
 	}
 	var lines []purchasing.Criterion
 	for _, key := range []string{"score_need", "score_plan", "score_team", "score_budget", "score_lasting"} {
-		lines = append(lines, purchasing.Criterion{Name: k.Pack.Figures[key].Title, Most: k.packFigure(key)})
+		lines = append(lines, purchasing.Criterion{Name: ch.Pack.Figures[key].Title, Most: ch.packFigure(key)})
 	}
 	return map[string]any{"criteria": lines}
 }
 
-func (k *checker) checkFiling() {
-	f := k.form
-	k.RequireText("title", "名称", f.Title, 60)
-	k.checkNeeds()
-	k.Findings = append(k.Findings, f.Contact.Check("contact", "征集单位")...)
-	k.RequireText("source", "资金来源", f.Source, 80)
-	k.RequireText("conditions", "申报条件", f.Conditions, 2000)
-	k.blockOnRuleError("budget", rules.CheckMoney("总预算", f.Budget))
-	k.blockOnRuleError("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
+func (ch *checker) checkFiling() {
+	f := ch.form
+	ch.RequireText("title", "名称", f.Title, 60)
+	ch.checkNeeds()
+	ch.Findings = append(ch.Findings, f.Contact.Check("contact", "征集单位")...)
+	ch.RequireText("source", "资金来源", f.Source, 80)
+	ch.RequireText("conditions", "申报条件", f.Conditions, 2000)
+	ch.blockOnRuleError("budget", rules.CheckMoney("总预算", f.Budget))
+	ch.blockOnRuleError("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
 	if f.Ceiling > f.Budget {
-		k.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
+		ch.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
 	}
 	if f.Expected < 1 || f.Expected > 200 {
-		k.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
+		ch.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
 	}
-	k.checkTerm()
-	k.blockOnRuleError("criteria", f.scoringRules().CheckTable())
+	ch.checkTerm()
+	ch.blockOnRuleError("criteria", f.scoringRules().CheckTable())
 }
 
-func (k *checker) checkNeeds() {
-	if len(k.form.Needs) == 0 {
-		k.Block("form.required", "needs", "请写明至少一个社区的需求")
+func (ch *checker) checkNeeds() {
+	if len(ch.form.Needs) == 0 {
+		ch.Block("form.required", "needs", "请写明至少一个社区的需求")
 	}
 	seen := map[Need]bool{}
-	for i, n := range k.form.Needs {
-		if !slices.Contains(k.Communities, n.Community) {
-			k.Block("grant.community", "needs", "第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
+	for i, n := range ch.form.Needs {
+		if !slices.Contains(ch.Communities, n.Community) {
+			ch.Block("grant.community", "needs", "第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
 		}
 		for _, t := range []struct {
 			name, text string
 			most       int
 		}{{name: "方向", text: n.Field, most: 30}, {name: "需求", text: n.Text, most: 1000}} {
 			if strings.TrimSpace(t.text) == "" || utf8.RuneCountInString(t.text) > t.most {
-				k.Block("form.required", "needs", "第 %d 项：请填写%s，最多 %d 字", i+1, t.name, t.most)
+				ch.Block("form.required", "needs", "第 %d 项：请填写%s，最多 %d 字", i+1, t.name, t.most)
 			}
 		}
 		if seen[n] {
-			k.Block("grant.twice", "needs", "第 %d 项写了两次", i+1)
+			ch.Block("grant.twice", "needs", "第 %d 项写了两次", i+1)
 		}
 		seen[n] = true
 	}
 }
 
 // checkTerm checks the projects' dates, and blocks a start that is not after the earliest closing day of a call published today.
-func (k *checker) checkTerm() {
-	if first := k.earliestClosing(k.Today); k.checkProjectDates() && !k.form.From.After(first) {
-		k.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
+func (ch *checker) checkTerm() {
+	if first := ch.earliestClosing(ch.Today); ch.checkProjectDates() && !ch.form.From.After(first) {
+		ch.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
 	}
 }
 
 // checkProjectDates blocks dates that are missing, reversed, too far apart or too far ahead, and reports whether they are valid.
-func (k *checker) checkProjectDates() bool {
-	f := k.form
-	switch most := int(k.packFigure("project_term")); {
+func (ch *checker) checkProjectDates() bool {
+	f := ch.form
+	switch most := int(ch.packFigure("project_term")); {
 	case f.From.IsZero() || f.Until.IsZero():
-		purchasing.RequireTerm(&k.Findings, "项目", f.From, f.Until)
+		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
 	case f.Until.Before(f.From):
-		k.Block("grant.term", "until", "项目结束的日期早于开始的日期")
+		ch.Block("grant.term", "until", "项目结束的日期早于开始的日期")
 	case !f.Until.Before(f.From.AddMonths(most)):
-		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), k.Pack.Local.Cite("project_term"))
-	case f.From.After(k.Today.AddMonths(2 * most)):
-		k.Block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(2*most).Long())
+		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
+	case f.From.After(ch.Today.AddMonths(2 * most)):
+		ch.Block("grant.term", "from", "项目开始的日期太远，最迟%s", ch.Today.AddMonths(2*most).Long())
 	default:
 		return true
 	}
@@ -196,9 +196,9 @@ func (k *checker) checkProjectDates() bool {
 }
 
 // earliestClosing returns the first day on which a call published on the given day can close. A calendar error blocks the form.
-func (k *checker) earliestClosing(published calendar.Date) calendar.Date {
-	d, err := k.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(k.packFigure("window")), Unit: calendar.Day}), nil)
-	k.blockOnRuleError("last", err)
+func (ch *checker) earliestClosing(published calendar.Date) calendar.Date {
+	d, err := ch.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(ch.packFigure("window")), Unit: calendar.Day}), nil)
+	ch.blockOnRuleError("last", err)
 	return d.Day
 }
 
@@ -209,43 +209,43 @@ func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (e
 }
 
 // noticeDefaults returns the earliest closing day as the suggested value of the field last, or nil if that field is filled in.
-func (k *checker) noticeDefaults() map[string]any {
-	if !k.form.Last.IsZero() {
+func (ch *checker) noticeDefaults() map[string]any {
+	if !ch.form.Last.IsZero() {
 		return nil
 	}
-	return map[string]any{"last": k.earliestClosing(k.Today)}
+	return map[string]any{"last": ch.earliestClosing(ch.Today)}
 }
 
 // checkNotice checks the call's closing day against the minimum period and the projects' start, and sets the form field "served".
-func (k *checker) checkNotice() {
-	k.derived = map[string]any{"served": k.Served}
-	first := k.earliestClosing(k.Today)
-	switch last := k.form.Last; {
+func (ch *checker) checkNotice() {
+	ch.derived = map[string]any{"served": ch.Served}
+	first := ch.earliestClosing(ch.Today)
+	switch last := ch.form.Last; {
 	case last.IsZero():
-		k.Block("form.required", "last", "请填写申报截止日")
+		ch.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
-		k.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", k.packFigure("window"), first.Long(), k.Pack.Local.Cite("window"))
+		ch.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", ch.packFigure("window"), first.Long(), ch.Pack.Local.Cite("window"))
 	default:
-		k.checkClosingBeforeProjects(last)
+		ch.checkClosingBeforeProjects(last)
 		return
 	}
-	k.Findings[len(k.Findings)-1].Earliest = first.String()
+	ch.Findings[len(ch.Findings)-1].Earliest = first.String()
 }
 
 // checkClosingBeforeProjects blocks a closing day (last) that is not before the projects' start, and checks the projects' dates.
-func (k *checker) checkClosingBeforeProjects(last calendar.Date) {
-	if !last.Before(k.form.From) {
-		k.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", k.form.From.Long())
+func (ch *checker) checkClosingBeforeProjects(last calendar.Date) {
+	if !last.Before(ch.form.From) {
+		ch.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", ch.form.From.Long())
 	}
-	k.checkProjectDates()
+	ch.checkProjectDates()
 }
 
 // checkChange requires a correction's text, and a closing day that leaves the pack's working days from today and precedes the projects.
-func (k *checker) checkChange() {
-	k.RequireText("change", "更正的内容", k.form.Change, 2000)
-	if first, _ := k.Calendar.AddWorkdays(k.Today, int(k.packFigure("change"))); k.form.Last.Before(first) {
-		k.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）", first.Long(), k.Pack.Local.Cite("change"))
+func (ch *checker) checkChange() {
+	ch.RequireText("change", "更正的内容", ch.form.Change, 2000)
+	if first, _ := ch.Calendar.AddWorkdays(ch.Today, int(ch.packFigure("change"))); ch.form.Last.Before(first) {
+		ch.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）", first.Long(), ch.Pack.Local.Cite("change"))
 		return
 	}
-	k.checkClosingBeforeProjects(k.form.Last)
+	ch.checkClosingBeforeProjects(ch.form.Last)
 }

@@ -20,34 +20,34 @@ func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Conte
 }
 
 // checkScreening checks each proposal's name, title, amount and reason for rejection, and that all online ones are registered.
-func (k *checker) checkScreening() {
-	firms := k.form.firms()
-	for i, p := range k.form.Proposals {
+func (ch *checker) checkScreening() {
+	firms := ch.form.firms()
+	for i, p := range ch.form.Proposals {
 		name := strings.TrimSpace(p.Name)
 		_, valid := identity.CreditCode(p.Code)
 		switch {
 		case name == "" || slices.ContainsFunc(firms[:i], p.firm().Same):
-			k.Block("grant.name", "proposals", "第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
+			ch.Block("grant.name", "proposals", "第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
 		case p.Code != "" && !valid:
-			k.Block("grant.name", "proposals", "%s的统一社会信用代码不对，请对照登记证书", name)
+			ch.Block("grant.name", "proposals", "%s的统一社会信用代码不对，请对照登记证书", name)
 		case strings.TrimSpace(p.Title) == "":
-			k.Block("form.required", "proposals", "第 %d 份没有写项目名称", i+1)
+			ch.Block("form.required", "proposals", "第 %d 份没有写项目名称", i+1)
 		case rules.CheckMoney("", p.Price) != nil:
-			k.Block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
-		case p.Passed && p.Price > k.form.Ceiling:
-			k.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审", name, rules.Yuan(p.Price), rules.Yuan(k.form.Ceiling))
+			ch.Block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
+		case p.Passed && p.Price > ch.form.Ceiling:
+			ch.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审", name, rules.Yuan(p.Price), rules.Yuan(ch.form.Ceiling))
 		case !p.Passed && strings.TrimSpace(p.Why) == "":
-			k.Block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
+			ch.Block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
 		}
 	}
 	taken := map[int]bool{}
-	for _, o := range k.Offered {
-		i := k.form.rowOf(o)
+	for _, o := range ch.Offered {
+		i := ch.form.rowOf(o)
 		switch {
 		case i < 0 || taken[i]:
-			k.Block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
-		case !k.form.Proposals[i].matchesOffer(o): // it was resubmitted or mistyped
-			k.Block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
+			ch.Block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
+		case !ch.form.Proposals[i].matchesOffer(o): // it was resubmitted or mistyped
+			ch.Block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
 		}
 		taken[i] = true
 	}
@@ -64,48 +64,48 @@ func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Cont
 }
 
 // checkReview repeats the screening's checks, then checks the experts' number and conflicts, signs of collusion and score sheets.
-func (k *checker) checkReview() {
-	k.checkScreening() // an objection may have changed who passes
-	k.checkUnchangedSinceScreening()
-	f := k.form
-	if n := int64(len(f.Judges)); n < k.packFigure("judges") || n%2 == 0 {
-		k.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", k.packFigure("judges"), n, k.Pack.Local.Cite("judges"))
+func (ch *checker) checkReview() {
+	ch.checkScreening() // an objection may have changed who passes
+	ch.checkUnchangedSinceScreening()
+	f := ch.form
+	if n := int64(len(f.Judges)); n < ch.packFigure("judges") || n%2 == 0 {
+		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", ch.packFigure("judges"), n, ch.Pack.Local.Cite("judges"))
 	}
 	_, names := f.passedOffers()
 	seen := map[string]bool{}
 	for i, j := range f.Judges {
 		if strings.TrimSpace(j.Name) == "" || seen[identity.FoldName(j.Name)] {
-			k.Block(rules.CodeCommittee, "judges", "第 %d 名评审人员没有姓名，或者写了两次", i+1)
+			ch.Block(rules.CodeCommittee, "judges", "第 %d 名评审人员没有姓名，或者写了两次", i+1)
 		}
 		seen[identity.FoldName(j.Name)] = true
 		for _, tie := range j.Ties {
 			code, _ := identity.CreditCode(tie)
 			if slices.ContainsFunc(f.Proposals, func(p Proposal) bool {
-				return p.Passed && (identity.SimilarFirm(p.Name, tie) || (code != "" && k.codeOf(p) == code))
+				return p.Passed && (identity.SimilarFirm(p.Name, tie) || (code != "" && ch.codeOf(p) == code))
 			}) {
-				k.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换", j.Name, tie)
+				ch.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换", j.Name, tie)
 			}
 		}
 	}
-	if slices.ContainsFunc(k.Findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
+	if slices.ContainsFunc(ch.Findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
 		return
 	}
-	k.Findings = append(k.Findings, purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "不勾选「通过初审」")...)
+	ch.Findings = append(ch.Findings, purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "不勾选「通过初审」")...)
 	if len(f.Sheets) == 0 && len(names) > 0 {
-		k.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
+		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
 		return
 	}
 	_, err := f.rankProposals()
-	k.blockOnRuleError("sheets", err)
+	ch.blockOnRuleError("sheets", err)
 }
 
 // selectionDefaults suggests the field grants from the ranking. It returns nil if the form has grants or the ranking fails.
-func (k *checker) selectionDefaults() map[string]any {
-	ranked, err := k.form.rankProposals()
-	if err != nil || len(k.form.Grants) > 0 {
+func (ch *checker) selectionDefaults() map[string]any {
+	ranked, err := ch.form.rankProposals()
+	if err != nil || len(ch.form.Grants) > 0 {
 		return nil
 	}
-	return map[string]any{"grants": k.form.allocateBudget(ranked, k.packFigure("pass_score"))}
+	return map[string]any{"grants": ch.form.allocateBudget(ranked, ch.packFigure("pass_score"))}
 }
 
 // checkSelection checks the grants against the ranking, the amounts asked for, the pass score and the budget. A cut needs a reason.
@@ -190,11 +190,11 @@ func (f Form) rowOf(o purchasing.OpenedOffer) int {
 }
 
 // proposeMissingRows proposes form rows for online proposals that are unregistered or were resubmitted.
-func (k *checker) proposeMissingRows() map[string]any {
-	f := k.form
+func (ch *checker) proposeMissingRows() map[string]any {
+	f := ch.form
 	var fresh []Proposal
 	rows := map[string]any{}
-	for _, o := range k.Offered {
+	for _, o := range ch.Offered {
 		p := Proposal{Name: o.Name, Code: o.Code, Title: o.Project, Price: o.Fen}
 		switch i := f.rowOf(o); {
 		case i < 0:
@@ -219,8 +219,8 @@ func (p Proposal) matchesOffer(o purchasing.OpenedOffer) bool {
 }
 
 // codeOf returns the credit code of p's online offer if there is one, and otherwise the code typed in the form.
-func (k *checker) codeOf(p Proposal) string {
-	for _, o := range k.Offered {
+func (ch *checker) codeOf(p Proposal) string {
+	for _, o := range ch.Offered {
 		if p.firm().Same(identity.Firm{Name: o.Name, Code: o.Code}) {
 			return o.Code
 		}
@@ -230,17 +230,17 @@ func (k *checker) codeOf(p Proposal) string {
 }
 
 // checkUnchangedSinceScreening blocks a change in the list of applicants, or in the title or amount of a proposal on paper.
-func (k *checker) checkUnchangedSinceScreening() {
-	f := k.form
-	if len(k.Screened) > 0 && len(k.Screened) != len(f.Proposals) {
-		k.Block("grant.screened", "proposals", "初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(k.Screened))
+func (ch *checker) checkUnchangedSinceScreening() {
+	f := ch.form
+	if len(ch.Screened) > 0 && len(ch.Screened) != len(f.Proposals) {
+		ch.Block("grant.screened", "proposals", "初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(ch.Screened))
 		return
 	}
-	for i, was := range k.Screened {
+	for i, was := range ch.Screened {
 		p := f.Proposals[i]
-		online := slices.ContainsFunc(k.Offered, func(o purchasing.OpenedOffer) bool { return f.rowOf(o) == i })
+		online := slices.ContainsFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return f.rowOf(o) == i })
 		if !p.firm().Same(was.firm()) || (!online && (p.Price != was.Price || p.Title != was.Title)) {
-			k.Block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
+			ch.Block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
 		}
 	}
 }

@@ -22,7 +22,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), NameSubject: i.NameSubject,
 		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
 		Corrections: i.correctionRules(),
-		DraftNotice: procedure.DraftParsed(func(f Facts, n procedure.Posted) procedure.Posted { return f.Notice(n.What) }),
+		DraftNotice: procedure.DraftParsed(func(f Facts, notice procedure.Posted) procedure.Posted { return f.Notice(notice.What) }),
 		Matter:      describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: purchase.WarnedStages(),
 	}
 }

@@ -50,17 +50,17 @@ func (f Facts) Notice(what string) procedure.Posted {
 }
 
 // WriteNotice returns a notice's body, followed by the call's number and contact.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
+func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
 		return procedure.Content{}, err
 	}
-	body, err := f.noticeBody(n, s)
+	body, err := f.noticeBody(notice, s)
 	return procedure.Content{Body: blocks.Join(body, purchase.Field("征集编号", s.Pinned.Case), f.Contact.Lines())}, err
 }
 
-func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
-	if place, is := strings.CutPrefix(n.What, NoticeNext+"-"); is {
+func (f Form) noticeBody(notice procedure.Posted, s State) (blocks.Body, error) {
+	if place, is := strings.CutPrefix(notice.What, NoticeNext+"-"); is {
 		at, err := strconv.Atoi(place)
 		p, there := f.ProposalAt(at)
 		if err != nil || !there {
@@ -69,13 +69,13 @@ func (f Form) noticeBody(n procedure.Posted, s State) (blocks.Body, error) {
 		return blocks.Join(f.declinedRows(s), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
 			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。")), nil
 	}
-	switch n.What {
+	switch notice.What {
 	case NoticeCall:
 		return f.callText(s.Pinned)
 	case NoticeChange:
 		return blocks.Join(blocks.Text(f.Change), f.projectDatesRow(), howToApplyRow(s.Pinned.Case)), nil
 	case NoticeList:
-		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), purchase.DisplayRow(n)), nil
+		return blocks.Join(blocks.Text(f.grantListText(), voidListText(s)), purchase.DisplayRow(notice)), nil
 	case NoticeVoid:
 		if s.Closing != nil {
 			return blocks.Pair("理由", purchase.AbortReason("征集", *s.Closing)), nil

@@ -23,14 +23,14 @@ func TestNoticeVoidsTheEarlierList(t *testing.T) {
 	}
 }
 
-func noticeText(t *testing.T, n procedure.Posted, f Form, before ...procedure.Event) string {
+func noticeText(t *testing.T, notice procedure.Posted, f Form, before ...procedure.Event) string {
 	t.Helper()
 	raw, err := json.Marshal(f)
 	require.NoError(t, err)
 	pack := contextOf(t, "2026-08-05").Pack
 	started := procedure.NewEvent(procedure.CaseStarted, time.Time{}, procedure.SystemEngine, "",
 		procedure.Started{Filing: procedure.Filing{Case: "CT-1", Pack: PackID, Figures: pack.Values()}})
-	text, err := intake{}.WriteNotice(n, raw, append([]procedure.Event{started}, before...))
+	text, err := intake{}.WriteNotice(notice, raw, append([]procedure.Event{started}, before...))
 	require.NoError(t, err)
 	return text.Body.String()
 }

@@ -51,16 +51,16 @@ type checker struct {
 	procedure.Findings
 }
 
-func (k *checker) checkLetterFields() {
-	if _, valid := identity.CreditCode(k.form.Code); k.form.Code != "" && !valid {
-		k.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
+func (ch *checker) checkLetterFields() {
+	if _, valid := identity.CreditCode(ch.form.Code); ch.form.Code != "" && !valid {
+		ch.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
 	}
-	k.RequireText("by", "供应商", k.form.By, 60)
-	k.RequireText("points", "事项和理由", k.form.Points, 5000)
+	ch.RequireText("by", "供应商", ch.form.By, 60)
+	ch.RequireText("points", "事项和理由", ch.form.Points, 5000)
 	switch {
-	case k.form.Received.IsZero():
-		k.Block("form.required", "received", "请填写收到的日期")
-	case k.form.Received.After(k.today), k.form.Received.Before(k.today.AddMonths(-maxLetterAge)):
-		k.Block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
+	case ch.form.Received.IsZero():
+		ch.Block("form.required", "received", "请填写收到的日期")
+	case ch.form.Received.After(ch.today), ch.form.Received.Before(ch.today.AddMonths(-maxLetterAge)):
+		ch.Block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
 	}
 }

@@ -38,12 +38,12 @@ func (i intake) asIntake() procedure.Intake {
 
 // Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a missing purchase number.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	k := checker{form: form, today: calendar.DateOf(now)}
-	k.checkLetterFields()
-	if err := i.checkAgainstPurchase(ctx, &k, who); err != nil {
+	ch := checker{form: form, today: calendar.DateOf(now)}
+	ch.checkLetterFields()
+	if err := i.checkAgainstPurchase(ctx, &ch, who); err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: k.Findings}
+	check := procedure.Check{Findings: ch.Findings}
 	if form.Purchase == "" {
 		var err error
 		if check.Proposed, err = i.proposeOnlyPurchase(ctx, who); err != nil {
@@ -57,7 +57,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local}
 	from := now
 	received := form.Received
-	if !received.IsZero() && !received.Before(k.today.AddMonths(-maxLetterAge)) && !received.After(k.today) {
+	if !received.IsZero() && !received.Before(ch.today.AddMonths(-maxLetterAge)) && !received.After(ch.today) {
 		from = received.Start()
 	}
 	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
@@ -91,10 +91,10 @@ func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []s
 
 // checkAgainstPurchase checks that the purchase exists, is open and is the filer's to handle, and that the letter is admissible and
 // in time.
-func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who procedure.Filer) error {
-	f := k.form
+func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who procedure.Filer) error {
+	f := ch.form
 	if f.Purchase == "" {
-		k.Block("form.required", "purchase", "请填写采购的办件编号")
+		ch.Block("form.required", "purchase", "请填写采购的办件编号")
 		return nil
 	}
 	bought, err := i.Filed(ctx, f.Purchase)
@@ -106,11 +106,11 @@ func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who proced
 		return err
 	}
 	if bought == nil || bought.Kind != purchase.Kind || !i.isResponsible(*bought, who, merged) {
-		k.Block("remedy.purchase", "purchase", "没有找到这个编号的采购")
+		ch.Block("remedy.purchase", "purchase", "没有找到这个编号的采购")
 		return nil
 	}
 	if !bought.State.Open() {
-		k.Block("remedy.ended", "purchase", "这次采购已经结束")
+		ch.Block("remedy.ended", "purchase", "这次采购已经结束")
 		return nil
 	}
 	switch i.definition().Kind {
@@ -119,45 +119,45 @@ func (i intake) checkAgainstPurchase(ctx context.Context, k *checker, who proced
 		if err != nil {
 			return err
 		}
-		if err := i.checkChallengedCase(ctx, k, r, who); err != nil || k.hasBlockingFinding("purchase") {
+		if err := i.checkChallengedCase(ctx, ch, r, who); err != nil || ch.hasBlockingFinding("purchase") {
 			return err
 		}
-		return i.checkChallengeAdmissible(ctx, k, r)
+		return i.checkChallengeAdmissible(ctx, ch, r)
 	case purchase.Complaint:
-		if err := i.checkComplaintFollowsChallenge(ctx, k, who); err != nil {
+		if err := i.checkComplaintFollowsChallenge(ctx, ch, who); err != nil {
 			return err
 		}
-		return i.warnOfUnfoundedComplaints(ctx, k, who)
+		return i.warnOfUnfoundedComplaints(ctx, ch, who)
 	}
 	return nil
 }
 
 // warnOfUnfoundedComplaints warns that the supplier belongs on the bad-conduct list if enough of its recent 投诉 were rejected.
-func (i intake) warnOfUnfoundedComplaints(ctx context.Context, k *checker, who procedure.Filer) error {
+func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who procedure.Filer) error {
 	pack, _, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return err
 	}
 	earlier, err := i.Concerning(ctx, who.Actor.Unit, purchase.Complaint)
-	first, n := k.today.AddMonths(-int(pack.Figures["unfounded_within"].Value)), int64(0)
+	first, n := ch.today.AddMonths(-int(pack.Figures["unfounded_within"].Value)), int64(0)
 	for _, c := range earlier {
 		old, wrong := Parse(c.Form)
-		if wrong == nil && c.State == procedure.Rejected && old.supplier().Same(k.form.supplier()) && old.Received.After(first) {
+		if wrong == nil && c.State == procedure.Rejected && old.supplier().Same(ch.form.supplier()) && old.Received.After(first) {
 			n++
 		}
 	}
 	if n >= pack.Figures["unfounded"].Value {
-		k.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", k.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
+		ch.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", ch.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
 	}
 	return err
 }
 
 // checkChallengeAdmissible blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the supplier challenges
 // the process or result without having bid, or if the contract was signed on or after the day on which the letter was received.
-func (i intake) checkChallengeAdmissible(ctx context.Context, k *checker, r *purchase.Record) error {
-	f := k.form
+func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *purchase.Record) error {
+	f := ch.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
-		k.Block("form.required", "about", "请选择质疑什么")
+		ch.Block("form.required", "about", "请选择质疑什么")
 		return nil
 	}
 	of, s := r.Form, r.State
@@ -166,42 +166,42 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, k *checker, r *pur
 		return err
 	}
 	if len(of.Bidders) > 0 && f.About != purchasing.AboutDocuments && f.By != "" && !of.TookPart(f.supplier()) {
-		k.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
+		ch.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
 	}
 	end := of.ChallengeDeadline(f.About, s, cal, pack)
 	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
 	article := pack.Figures["challenge"].Source.Article
 	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
 	case end.IsZero():
-		k.Block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
+		ch.Block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
 	case f.Received.After(end):
-		k.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
+		ch.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
 	case s.Contracted && !signed.Before(f.Received):
-		k.Warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
+		ch.Warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
 	case f.About == purchasing.AboutDocuments && f.Received.After(surely):
-		k.Fine("remedy.from_receipt", "received", "期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）", lawDetail)
+		ch.Fine("remedy.from_receipt", "received", "期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）", lawDetail)
 	}
 	return nil
 }
 
 // checkComplaintFollowsChallenge blocks a 投诉 that is untimely or follows no 质疑, and warns if the 质疑 was another supplier's.
-func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, who procedure.Filer) error {
-	f := k.form
+func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker, who procedure.Filer) error {
+	f := ch.form
 	first, err := i.Filed(ctx, f.Challenge)
 	if err != nil {
 		return err
 	}
 	if first == nil || first.Kind != purchase.Challenge {
-		k.Block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）", lawBuy)
+		ch.Block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）", lawBuy)
 		return nil
 	}
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
-		k.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s", i.sameProjectHint(ctx, old.Purchase, f.Purchase))
+		ch.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s", i.sameProjectHint(ctx, old.Purchase, f.Purchase))
 		return nil
 	}
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
-		k.Warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
+		ch.Warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
 	}
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
@@ -210,9 +210,9 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, k *checker, 
 	answered, end := complaintPeriod(old.Received, pack, cal)
 	switch {
 	case first.State.Open() && !f.Received.After(answered):
-		k.Block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
+		ch.Block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
 	case f.Received.After(end):
-		k.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）", end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
+		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）", end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
 	}
 	return nil
 }
@@ -240,12 +240,12 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	facts := Facts{Title: title, Buyer: r.Filed.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
 	if p.Kind == purchase.Challenge {
 		facts.BelowLimit = !purchase.UnderProcurementLaw(r.Form.Channel)
-		k := checker{form: form, today: calendar.DateOf(now)}
-		if err := i.checkChallengeAdmissible(ctx, &k, r); err != nil {
+		ch := checker{form: form, today: calendar.DateOf(now)}
+		if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
-		facts.Untimely = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
-		facts.Early = slices.ContainsFunc(k.Findings, func(f procedure.Finding) bool { return f.Code == "remedy.early" })
+		facts.Untimely = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
+		facts.Early = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Code == "remedy.early" })
 		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving) // only a running service depends on the form's checkbox
 	}
 	if p.Kind == purchase.Complaint {

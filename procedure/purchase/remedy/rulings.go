@@ -25,13 +25,13 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if err != nil {
 		return "", err
 	}
-	k := checker{form: *form, today: form.Received}
-	if err := i.checkChallengeAdmissible(ctx, &k, r); err != nil {
+	ch := checker{form: *form, today: form.Received}
+	if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 		return "", err
 	}
 	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}
 	var said []string
-	for _, f := range k.Findings {
+	for _, f := range ch.Findings {
 		if hint := hints[f.Code]; hint != "" {
 			said = append(said, hint)
 		}

@@ -55,25 +55,25 @@ var stageChecks = map[string]struct {
 
 // Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, c Context) (result procedure.Check) {
-	k := checker{Context: c, form: f, derived: map[string]any{}}
+	ch := checker{Context: c, form: f, derived: map[string]any{}}
 	at := stageChecks[stage]
 	if at.check != nil {
-		at.check(&k)
+		at.check(&ch)
 	}
 	if at.propose != nil {
-		result.Proposed = at.propose(&k)
+		result.Proposed = at.propose(&ch)
 	}
-	if from := k.Stored.From; stage == Signing.Name && !from.IsZero() && from.Before(k.Today) {
-		k.postponeTerm(&result)
+	if from := ch.Stored.From; stage == Signing.Name && !from.IsZero() && from.Before(ch.Today) {
+		ch.postponeTerm(&result)
 	}
-	result.Findings, result.Derived = k.Findings, k.derived
+	result.Findings, result.Derived = ch.Findings, ch.derived
 	return result
 }
 
 // postponeTerm proposes a term of the approved length that begins no earlier than the signing.
-func (k *checker) postponeTerm(result *procedure.Check) {
-	approved := k.Stored
-	from := calendar.Later(approved.From, cmp.Or(k.form.SignedOn, k.Today))
+func (ch *checker) postponeTerm(result *procedure.Check) {
+	approved := ch.Stored
+	from := calendar.Later(approved.From, cmp.Or(ch.form.SignedOn, ch.Today))
 
 	result.Proposed["from"] = from
 	result.Outdated = []string{"from"}
@@ -84,17 +84,17 @@ func (k *checker) postponeTerm(result *procedure.Check) {
 }
 
 // applicationDefaults returns suggested field values: today's date, and the item and budget line of a matching earlier purchase.
-func (k *checker) applicationDefaults() map[string]any {
-	f := k.form
-	proposed := map[string]any{"from": k.Today}
-	if slices.Contains(k.Communities, k.Filer) {
-		proposed["communities"] = []string{k.Filer}
+func (ch *checker) applicationDefaults() map[string]any {
+	f := ch.form
+	proposed := map[string]any{"from": ch.Today}
+	if slices.Contains(ch.Communities, ch.Filer) {
+		proposed["communities"] = []string{ch.Filer}
 	}
-	for _, c := range k.Others {
+	for _, c := range ch.Others {
 		if f.Title != "" && identity.SameItem(c.Title, f.Title) {
 			proposed["item"] = c.Item
 		}
-		if f.Item != "" && identity.SameItem(c.Item, f.Item) && c.From.Year == cmp.Or(f.From, k.Today).Year {
+		if f.Item != "" && identity.SameItem(c.Item, f.Item) && c.From.Year == cmp.Or(f.From, ch.Today).Year {
 			proposed["budget_line"] = c.BudgetLine
 		}
 	}
@@ -102,53 +102,53 @@ func (k *checker) applicationDefaults() map[string]any {
 }
 
 // checkApplication validates all fields of an application and its tier's requirements, and derives the assessment for approvers.
-func (k *checker) checkApplication() {
-	f := k.form
-	k.RequireText("title", "买什么", f.Title, 60)
-	k.RequireText("item", "品目", f.Item, 60)
-	k.checkSupplierName("supplier", f.Supplier)
-	k.RequireText("budget_line", "经费来源", f.BudgetLine, 80)
-	k.checkMaxLength("need", "用途和要求", f.Need, 2000)
-	k.checkMaxLength("why_few", "报价不足的理由", f.WhyFew, 500)
-	k.checkMaxLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
+func (ch *checker) checkApplication() {
+	f := ch.form
+	ch.RequireText("title", "买什么", f.Title, 60)
+	ch.RequireText("item", "品目", f.Item, 60)
+	ch.checkSupplierName("supplier", f.Supplier)
+	ch.RequireText("budget_line", "经费来源", f.BudgetLine, 80)
+	ch.checkMaxLength("need", "用途和要求", f.Need, 2000)
+	ch.checkMaxLength("why_few", "报价不足的理由", f.WhyFew, 500)
+	ch.checkMaxLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
 	for i, code := range f.Communities {
-		if !slices.Contains(k.Communities, code) || slices.Contains(f.Communities[:i], code) {
-			k.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
+		if !slices.Contains(ch.Communities, code) || slices.Contains(f.Communities[:i], code) {
+			ch.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
 			break
 		}
 	}
 	if warning := purchasing.ProhibitedWarning(f.Title, f.Item); warning != "" {
-		k.Warn("small.prohibited", "item", "%s", warning)
+		ch.Warn("small.prohibited", "item", "%s", warning)
 	}
-	k.checkDates()
-	k.checkOtherQuotes()
-	if !k.checkAmount("amount", "金额", f.Amount) {
+	ch.checkDates()
+	ch.checkOtherQuotes()
+	if !ch.checkAmount("amount", "金额", f.Amount) {
 		return
 	}
-	t, err := k.totalOf(f, f.Amount)
+	t, err := ch.totalOf(f, f.Amount)
 	if err != nil { // the findings say what is missing
 		return
 	}
 	if t.overLimit {
-		k.referToPurchase(t)
+		ch.referToPurchase(t)
 		return
 	}
-	k.requireQuotesOrReason(t.tier)
-	k.checkStartAfterFiling(t.tier)
-	k.warnOfSimilarItems(t)
-	k.warnOfSameSupplier(t)
-	summary := t.beforeTier() + t.tier.Describe(k.Pack)
-	k.derived["assessment"] = k.withWarnings(summary)
-	k.Fine("small.tier", "amount", "%s", summary)
+	ch.requireQuotesOrReason(t.tier)
+	ch.checkStartAfterFiling(t.tier)
+	ch.warnOfSimilarItems(t)
+	ch.warnOfSameSupplier(t)
+	summary := t.beforeTier() + t.tier.Describe(ch.Pack)
+	ch.derived["assessment"] = ch.withWarnings(summary)
+	ch.Fine("small.tier", "amount", "%s", summary)
 }
 
 // warningLead begins each warning in a text from withWarnings.
 const warningLead = "请注意："
 
 // withWarnings returns a text for the approver: the summary, and a line for each warning so far.
-func (k *checker) withWarnings(summary string) string {
+func (ch *checker) withWarnings(summary string) string {
 	lines := []string{procedure.FullStop(summary)}
-	for _, f := range k.Findings {
+	for _, f := range ch.Findings {
 		if f.Level == procedure.Warn {
 			lines = append(lines, warningLead+procedure.FullStop(f.Message))
 		}
@@ -157,36 +157,36 @@ func (k *checker) withWarnings(summary string) string {
 }
 
 // checkRevision checks the application again, and clears the fields entered under the previous approval.
-func (k *checker) checkRevision() {
-	k.checkApplication()
-	k.derived["signed_on"], k.derived["accepted_on"], k.derived["final"], k.derived["why_over"], k.derived["why_unmet"] = nil, nil, nil, nil, nil
-	k.derived["contract_no"], k.derived["provider_code"], k.derived["advance"] = nil, nil, nil
-	if k.Stored.Variance != "" {
-		k.derived["variance"] = "申请已经修改，原来的验收不再算数。"
+func (ch *checker) checkRevision() {
+	ch.checkApplication()
+	ch.derived["signed_on"], ch.derived["accepted_on"], ch.derived["final"], ch.derived["why_over"], ch.derived["why_unmet"] = nil, nil, nil, nil, nil
+	ch.derived["contract_no"], ch.derived["provider_code"], ch.derived["advance"] = nil, nil, nil
+	if ch.Stored.Variance != "" {
+		ch.derived["variance"] = "申请已经修改，原来的验收不再算数。"
 	}
 }
 
-func (k *checker) checkMaxLength(field, name, text string, most int) {
+func (ch *checker) checkMaxLength(field, name, text string, most int) {
 	if utf8.RuneCountInString(text) > most {
-		k.Block("form.range", field, "%s最多 %d 字", name, most)
+		ch.Block("form.range", field, "%s最多 %d 字", name, most)
 	}
 }
 
-func (k *checker) checkSupplierName(field, name string) {
-	k.RequireText(field, "供应商的名称", name, 60)
+func (ch *checker) checkSupplierName(field, name string) {
+	ch.RequireText(field, "供应商的名称", name, 60)
 	length := utf8.RuneCountInString(strings.TrimSpace(name))
 	if length == 1 || (length > 1 && identity.IsPlaceholderName(name)) {
-		k.Block("small.supplier", field, "“%.60s”不是供应商的名称，请照发票或者报价单填写", name)
+		ch.Block("small.supplier", field, "“%.60s”不是供应商的名称，请照发票或者报价单填写", name)
 	}
 }
 
 // checkAmount reports whether fen is a valid amount, and otherwise adds a blocking finding on field, whose label is name.
-func (k *checker) checkAmount(field, name string, fen int64) bool {
+func (ch *checker) checkAmount(field, name string, fen int64) bool {
 	switch {
 	case fen == 0:
-		k.Block("form.required", field, "请填写%s", name)
+		ch.Block("form.required", field, "请填写%s", name)
 	case rules.CheckMoney(name, fen) != nil:
-		k.Block("form.range", field, "%s须大于 0，最多 10 亿元", name)
+		ch.Block("form.range", field, "%s须大于 0，最多 10 亿元", name)
 	default:
 		return true
 	}
@@ -195,49 +195,49 @@ func (k *checker) checkAmount(field, name string, fen int64) bool {
 
 // checkDates blocks a missing start, an end before the start, and a duration above the rule pack's longest term. It also blocks a
 // start that lies more than that term before the filing, or more than that term after today.
-func (k *checker) checkDates() {
-	f, months := k.form, int(k.Pack.Figures["term"].Value)
+func (ch *checker) checkDates() {
+	f, months := ch.form, int(ch.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
 	switch {
 	case f.From.IsZero():
-		k.Block("form.required", "from", "请填写哪天购买或者开始服务")
-	case f.From.Before(k.Filed.AddMonths(-months)) || f.From.After(k.Today.AddMonths(months)):
-		k.Block("small.day", "from", "%s离现在超过 %d 个月，请核对年份", f.From.Long(), months)
+		ch.Block("form.required", "from", "请填写哪天购买或者开始服务")
+	case f.From.Before(ch.Filed.AddMonths(-months)) || f.From.After(ch.Today.AddMonths(months)):
+		ch.Block("small.day", "from", "%s离现在超过 %d 个月，请核对年份", f.From.Long(), months)
 	case f.LastDay().Before(f.From):
-		k.Block("small.day", "until", "完成的日期不能早于开始的日期")
+		ch.Block("small.day", "until", "完成的日期不能早于开始的日期")
 	case rule.CheckTerm(deliveryPeriodOf(f)) != nil:
-		k.Block(rules.CodeTerm, "until", "小额采购的期限不超过 %d 个月。更长的请每年申请一次，或者办理「政府购买服务」", months)
+		ch.Block(rules.CodeTerm, "until", "小额采购的期限不超过 %d 个月。更长的请每年申请一次，或者办理「政府购买服务」", months)
 	}
 }
 
 // checkStartAfterFiling warns of a start before the filing. If t requires a contract, it blocks such a start, and a missing end date.
-func (k *checker) checkStartAfterFiling(t Tier) {
-	f := k.form
+func (ch *checker) checkStartAfterFiling(t Tier) {
+	f := ch.form
 	switch {
-	case t.Contract && f.From.Before(k.Filed):
-		k.Block("small.early", "from", "%s须先签订合同再开始：开始的日期不能早于申请的那天。请填写合同签订以后的日期", t.name())
-	case f.From.Before(k.Filed):
-		k.Warn("small.early", "from", "%s已经购买或者开始服务，早于申请的那天，是事后补办审批", f.From.Long())
+	case t.Contract && f.From.Before(ch.Filed):
+		ch.Block("small.early", "from", "%s须先签订合同再开始：开始的日期不能早于申请的那天。请填写合同签订以后的日期", t.name())
+	case f.From.Before(ch.Filed):
+		ch.Warn("small.early", "from", "%s已经购买或者开始服务，早于申请的那天，是事后补办审批", f.From.Long())
 	case t.Contract && f.Until.IsZero():
-		k.Block("form.required", "until", "%s须签订合同，请填写哪天完成", t.name())
+		ch.Block("form.required", "until", "%s须签订合同，请填写哪天完成", t.name())
 	}
 }
 
 // referToPurchase blocks a total that reaches the purchase limit, and offers the form of a full purchase instead.
-func (k *checker) referToPurchase(t total) {
-	f, limit := k.form, k.Pack.Figures[rules.PurchaseLimit]
+func (ch *checker) referToPurchase(t total) {
+	f, limit := ch.form, ch.Pack.Figures[rules.PurchaseLimit]
 	finding := procedure.Finding{Level: procedure.Block, Code: "small.limit", Field: "amount",
 		Message: fmt.Sprintf("%s，达到采购限额 %s（%s），不能按小额采购办理。服务请办理「政府购买服务」；货物请按政府采购的规定另行办理", t, limit.Text(), limit.Source.Article)}
 	finding.Instead = purchase.Refer(purchase.Kind, "改办政府购买服务", map[string]any{"title": f.Title, "item": f.Item, "need": f.Need,
 		"communities": f.Communities, "from": f.From, "until": f.Until, "budget": f.Amount, "budget_line": f.BudgetLine})
-	k.Findings = append(k.Findings, finding)
+	ch.Findings = append(ch.Findings, finding)
 }
 
 // warnOfSimilarItems warns if adding the year's purchases of similar items would raise the tier or reach the limit.
-func (k *checker) warnOfSimilarItems(own total) {
-	merged := k.Context
-	merged.Earlier = purchasing.MergeSimilar(k.Earlier, k.form.Item)
-	t, err := merged.totalOf(k.form, own.own)
+func (ch *checker) warnOfSimilarItems(own total) {
+	merged := ch.Context
+	merged.Earlier = purchasing.MergeSimilar(ch.Earlier, ch.form.Item)
+	t, err := merged.totalOf(ch.form, own.own)
 	if err != nil || (t.tier.No == own.tier.No && !t.overLimit) {
 		return
 	}
@@ -246,18 +246,18 @@ func (k *checker) warnOfSimilarItems(own total) {
 		result = "达到采购限额"
 	}
 	similar := slices.DeleteFunc(t.with, func(number string) bool { return slices.Contains(own.with, number) })
-	k.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
+	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
 // warnOfSameSupplier warns of a likely duplicate, of purchases of one day that together are in a higher tier, and if adding the
 // year's other items from the same supplier would raise the tier or reach the limit.
-func (k *checker) warnOfSameSupplier(own total) {
-	f := k.form
+func (ch *checker) warnOfSameSupplier(own total) {
+	f := ch.form
 	fen := own.fen
 	dayFen := own.own
 	var twice, sameDay, others []string
-	for i, bought := range k.Others.Bought() {
-		c := k.Others[i]
+	for i, bought := range ch.Others.Bought() {
+		c := ch.Others[i]
 		if !identity.SameName(c.Supplier, f.Supplier) || c.From.Year != f.From.Year {
 			continue
 		}
@@ -272,38 +272,38 @@ func (k *checker) warnOfSameSupplier(own total) {
 		}
 	}
 	if len(twice) > 0 {
-		k.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
+		ch.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
 	}
-	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 && TierOf(k.Pack, dayFen).No > own.tier.No {
-		k.Warn(rules.CodePurchaseSplit, "supplier", "连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
-			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(k.Pack, dayFen).name())
+	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 && TierOf(ch.Pack, dayFen).No > own.tier.No {
+		ch.Warn(rules.CodePurchaseSplit, "supplier", "连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
+			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(ch.Pack, dayFen).name())
 	}
 	if len(others) == 0 {
 		return
 	}
-	tier := TierOf(k.Pack, fen)
+	tier := TierOf(ch.Pack, fen)
 	result := "属于" + tier.name()
-	if limit := k.Pack.Figures[rules.PurchaseLimit].Value * 100; fen >= limit && own.fen < limit {
+	if limit := ch.Pack.Figures[rules.PurchaseLimit].Value * 100; fen >= limit && own.fen < limit {
 		result = "达到采购限额"
 	} else if tier.No == own.tier.No || !differencesOf(f).Has(TierOfYear) {
 		return
 	}
-	k.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
+	ch.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 
 // checkOtherQuotes validates the other suppliers' quotes, 20 at most. If one is lower than the chosen quote, it requires a reason.
-func (k *checker) checkOtherQuotes() {
+func (ch *checker) checkOtherQuotes() {
 	const most = 20
-	f := k.form
+	f := ch.form
 	if len(f.Quotes) > most {
-		k.Block("form.range", "quotes", "其他报价最多 %d 家", most)
+		ch.Block("form.range", "quotes", "其他报价最多 %d 家", most)
 		return
 	}
 	names, lowest := []string{f.Supplier}, f.Amount
 	for i, q := range f.Quotes {
 		field := fmt.Sprintf("quotes.%d.", i)
-		k.checkSupplierName(field+"name", q.Name)
-		if k.checkAmount(field+"price", "报价", q.Price) {
+		ch.checkSupplierName(field+"name", q.Name)
+		if ch.checkAmount(field+"price", "报价", q.Price) {
 			lowest = min(lowest, q.Price)
 		}
 		same := slices.IndexFunc(names, func(name string) bool { return identity.SameName(name, q.Name) })
@@ -311,20 +311,20 @@ func (k *checker) checkOtherQuotes() {
 		switch {
 		case strings.TrimSpace(q.Name) == "":
 		case same >= 0:
-			k.Block("small.quote_twice", field+"name", "%s写了两次。一家只算一个报价，选定的一家不用再写在这里", q.Name)
+			ch.Block("small.quote_twice", field+"name", "%s写了两次。一家只算一个报价，选定的一家不用再写在这里", q.Name)
 		case similar >= 0:
-			k.Warn("small.quote_similar", field+"name", "%s与%s名称相近，请核对是不是同一家", q.Name, names[similar])
+			ch.Warn("small.quote_similar", field+"name", "%s与%s名称相近，请核对是不是同一家", q.Name, names[similar])
 		}
 		names = append(names, q.Name)
 	}
 	if lowest < f.Amount {
-		k.requireReason("small.not_lowest", "why_chosen", f.WhyChosen, fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
+		ch.requireReason("small.not_lowest", "why_chosen", f.WhyChosen, fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
 	}
 }
 
-func (k *checker) requireQuotesOrReason(t Tier) {
-	if have := int64(len(k.form.Quotes)) + 1; have < t.Quotes {
-		k.requireReason("small.few_quotes", "why_few", k.form.WhyFew, fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
+func (ch *checker) requireQuotesOrReason(t Tier) {
+	if have := int64(len(ch.form.Quotes)) + 1; have < t.Quotes {
+		ch.requireReason("small.few_quotes", "why_few", ch.form.WhyFew, fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
 			"请添加其他供应商的报价，或者写明理由")
 	}
 }
@@ -339,12 +339,12 @@ func isReason(text string) bool {
 
 // requireReason blocks a deviation from the tier's rules that has no reason, and otherwise warns of it. departure describes the
 // deviation, and ask is the advice to the user.
-func (k *checker) requireReason(code, field, reason, departure, ask string) {
+func (ch *checker) requireReason(code, field, reason, departure, ask string) {
 	if !isReason(reason) {
-		k.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)
+		ch.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)
 		return
 	}
-	k.Warn(code, field, "%s，已写明理由", departure)
+	ch.Warn(code, field, "%s，已写明理由", departure)
 }
 
 // amountAtStage returns f.Final at the stages Acceptance and Payment if it is entered, and otherwise the amount applied for.

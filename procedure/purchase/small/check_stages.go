@@ -14,12 +14,12 @@ import (
 )
 
 // checkPastDay reports whether day is set and not after today, and otherwise adds a blocking finding on field, whose label is name.
-func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
+func (ch *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	switch {
 	case day.IsZero():
-		k.Block("form.required", field, "请填写%s", name)
-	case day.After(k.Today):
-		k.Block("small.day", field, "%s不能晚于今天", name)
+		ch.Block("form.required", field, "请填写%s", name)
+	case day.After(ch.Today):
+		ch.Block("small.day", field, "%s不能晚于今天", name)
 	default:
 		return true
 	}
@@ -27,13 +27,13 @@ func (k *checker) checkPastDay(field, name string, day calendar.Date) bool {
 }
 
 // signingDefaults proposes today, the case's number, and the credit code that the supplier had in an earlier purchase.
-func (k *checker) signingDefaults() map[string]any {
-	proposed := map[string]any{"signed_on": k.Today}
-	if k.Case != "" {
-		proposed["contract_no"] = k.Case
+func (ch *checker) signingDefaults() map[string]any {
+	proposed := map[string]any{"signed_on": ch.Today}
+	if ch.Case != "" {
+		proposed["contract_no"] = ch.Case
 	}
-	for _, c := range k.Others {
-		if c.ProviderCode != "" && identity.SameName(c.Supplier, k.form.Supplier) {
+	for _, c := range ch.Others {
+		if c.ProviderCode != "" && identity.SameName(c.Supplier, ch.form.Supplier) {
 			proposed["provider_code"] = c.ProviderCode
 		}
 	}
@@ -41,46 +41,46 @@ func (k *checker) signingDefaults() map[string]any {
 }
 
 // checkSigning checks the contract's dates, and blocks moving the start to a year whose total exceeds the approved tier.
-func (k *checker) checkSigning() {
-	f := k.form
-	k.checkDates()
-	k.derivePayDay() // clears that of a signing that was taken back
-	k.Findings = append(k.Findings, purchase.CheckProviderCode(f.ProviderCode, "", differencesOf(f))...)
+func (ch *checker) checkSigning() {
+	f := ch.form
+	ch.checkDates()
+	ch.derivePayDay() // clears that of a signing that was taken back
+	ch.Findings = append(ch.Findings, purchase.CheckProviderCode(f.ProviderCode, "", differencesOf(f))...)
 	if f.Advance < 0 || f.Advance >= f.Amount {
-		k.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项", rules.Yuan(f.Amount))
+		ch.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项", rules.Yuan(f.Amount))
 	}
 	switch {
-	case !k.checkPastDay("signed_on", "签订日期", f.SignedOn):
-	case f.SignedOn.Before(k.SignableFrom):
-		k.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期", k.SignableFrom.Long())
+	case !ch.checkPastDay("signed_on", "签订日期", f.SignedOn):
+	case f.SignedOn.Before(ch.SignableFrom):
+		ch.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期", ch.SignableFrom.Long())
 	case !f.From.IsZero() && f.From.Before(f.SignedOn):
-		k.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期", f.SignedOn.Long(), f.From.Long())
+		ch.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期", f.SignedOn.Long(), f.From.Long())
 	}
-	if f.From.Year == k.Stored.From.Year {
+	if f.From.Year == ch.Stored.From.Year {
 		return
 	}
-	moved, err := k.totalOf(f, f.Amount)
-	approved, _ := k.totalOf(k.Stored, f.Amount) // it was valid when it was stored
+	moved, err := ch.totalOf(f, f.Amount)
+	approved, _ := ch.totalOf(ch.Stored, f.Amount) // it was valid when it was stored
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
-		k.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」", f.From.Year, moved, revise.Label)
+		ch.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」", f.From.Year, moved, revise.Label)
 	}
 }
 
 // derivePayDay copies the day of the next payment from the ledger, or clears it if nothing is due.
-func (k *checker) derivePayDay() {
-	k.derived["pay_by"], k.derived["pay_step"] = nil, nil
-	if k.Book != nil && !k.Book.SettleBy.IsZero() {
-		k.derived["pay_by"] = k.Book.SettleBy
+func (ch *checker) derivePayDay() {
+	ch.derived["pay_by"], ch.derived["pay_step"] = nil, nil
+	if ch.Book != nil && !ch.Book.SettleBy.IsZero() {
+		ch.derived["pay_by"] = ch.Book.SettleBy
 	}
-	if k.Book != nil && k.Book.SettleStep != "" {
-		k.derived["pay_step"] = k.Book.SettleStep
+	if ch.Book != nil && ch.Book.SettleStep != "" {
+		ch.derived["pay_step"] = ch.Book.SettleStep
 	}
 }
 
-func (k *checker) acceptanceDefaults() map[string]any {
-	proposed := map[string]any{"final": k.form.Amount}
-	if !k.Today.Before(k.form.From) { // nothing can be accepted before it has begun
-		proposed["accepted_on"] = k.Today
+func (ch *checker) acceptanceDefaults() map[string]any {
+	proposed := map[string]any{"final": ch.form.Amount}
+	if !ch.Today.Before(ch.form.From) { // nothing can be accepted before it has begun
+		proposed["accepted_on"] = ch.Today
 	}
 	return proposed
 }
@@ -89,19 +89,19 @@ func (k *checker) acceptanceDefaults() map[string]any {
 const farFactor = 3
 
 // checkAcceptance checks the acceptance's day and final amount, derives the field variance, and clears fields that no longer apply.
-func (k *checker) checkAcceptance() {
-	f := k.form
+func (ch *checker) checkAcceptance() {
+	f := ch.form
 	for _, field := range Signing.Asks { // left by a signing that was taken back
-		k.derived[field] = nil
+		ch.derived[field] = nil
 	}
 	switch {
-	case !k.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
+	case !ch.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
-		k.Block("small.day", "accepted_on", "申请的是%s购买或者开始，不能在这以前验收。日期提前了的，请选择「%s」", f.From.Long(), revise.Label)
+		ch.Block("small.day", "accepted_on", "申请的是%s购买或者开始，不能在这以前验收。日期提前了的，请选择「%s」", f.From.Long(), revise.Label)
 	case f.AcceptedOn.Before(f.LastDay()):
-		k.Warn("small.unfinished", "accepted_on", "申请的是%s完成，验收早于这一天：须已经全部完成", f.LastDay().Long())
+		ch.Warn("small.unfinished", "accepted_on", "申请的是%s完成，验收早于这一天：须已经全部完成", f.LastDay().Long())
 	}
-	if !k.checkAmount("final", "实际金额", f.Final) {
+	if !ch.checkAmount("final", "实际金额", f.Final) {
 		return
 	}
 	summary := "实际金额与批准的相同"
@@ -109,38 +109,38 @@ func (k *checker) checkAcceptance() {
 	case f.Final < f.Amount:
 		summary = fmt.Sprintf("实际金额比批准的 %s 元少 %s 元，不必重新审批", rules.Yuan(f.Amount), rules.Yuan(f.Amount-f.Final))
 	case f.Final > f.Amount:
-		summary = k.checkOverrun()
+		summary = ch.checkOverrun()
 	}
 	if f.Final <= f.Amount {
-		k.derived["why_over"], k.derived["why_unmet"] = nil, nil
+		ch.derived["why_over"], ch.derived["why_unmet"] = nil, nil
 	}
-	k.derived["variance"] = k.withWarnings(summary)
+	ch.derived["variance"] = ch.withWarnings(summary)
 	if summary != "" {
-		k.Fine("small.variance", "final", "%s", summary)
+		ch.Fine("small.variance", "final", "%s", summary)
 	}
 	if f.Final*farFactor <= f.Amount || f.Final >= f.Amount*farFactor {
-		k.Doubt("small.final_far", "final", "实际金额与批准的金额相差很大，请对照发票核对有没有多写、少写一位")
+		ch.Doubt("small.final_far", "final", "实际金额与批准的金额相差很大，请对照发票核对有没有多写、少写一位")
 	}
 }
 
 // checkOverrun checks a final amount above the approved one, and returns a text that names the approvals needed. If the year's
 // total reaches the purchase limit, it blocks the form and returns "".
-func (k *checker) checkOverrun() string {
-	f := k.form
-	t, _ := k.totalOf(f, f.Final) // item and day were valid when they were stored
+func (ch *checker) checkOverrun() string {
+	f := ch.form
+	t, _ := ch.totalOf(f, f.Final) // item and day were valid when they were stored
 	if t.overLimit {
-		k.Block("small.limit", "final", "%s，达到采购限额 %s，不能按小额采购支付。请按批准的 %s 元结算，其余的另行办理「政府购买服务」",
-			t, k.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
+		ch.Block("small.limit", "final", "%s，达到采购限额 %s，不能按小额采购支付。请按批准的 %s 元结算，其余的另行办理「政府购买服务」",
+			t, ch.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
 		return ""
 	}
-	k.checkMaxLength("why_over", "超支的原因", f.WhyOver, 500)
+	ch.checkMaxLength("why_over", "超支的原因", f.WhyOver, 500)
 	if !isReason(f.WhyOver) {
-		k.Block("small.why_over", "why_over", "实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到", rules.Yuan(f.Final-f.Amount), shortestReason)
+		ch.Block("small.why_over", "why_over", "实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到", rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
-	k.checkUnmetTier(t.tier)
+	ch.checkUnmetTier(t.tier)
 	for _, q := range f.Quotes {
 		if q.Price >= f.Amount && q.Price < f.Final {
-			k.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
+			ch.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
 		}
 	}
 	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount),
@@ -151,8 +151,8 @@ func (k *checker) checkOverrun() string {
 const noContract = "须事先签订书面合同，这次没有签订"
 
 // checkUnmetTier requires why_unmet if the purchase lacks the quotes or contract of t, its final amount's tier, and else clears it.
-func (k *checker) checkUnmetTier(t Tier) {
-	f := k.form
+func (ch *checker) checkUnmetTier(t Tier) {
+	f := ch.form
 	var lacks []string
 	if have := int64(len(f.Quotes)) + 1; have < t.Quotes && !isReason(f.WhyFew) {
 		lacks = append(lacks, fmt.Sprintf("须有 %d 家报价，这次只有 %d 家", t.Quotes, have))
@@ -161,57 +161,57 @@ func (k *checker) checkUnmetTier(t Tier) {
 		lacks = append(lacks, noContract)
 	}
 	departure := t.name() + strings.Join(lacks, "；")
-	k.checkMaxLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
+	ch.checkMaxLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
 	switch {
 	case len(lacks) == 0:
-		k.derived["why_unmet"] = nil
+		ch.derived["why_unmet"] = nil
 	case isReason(f.WhyUnmet):
-		k.Warn("small.unmet", "why_unmet", "%s。理由：%s", departure, f.WhyUnmet)
+		ch.Warn("small.unmet", "why_unmet", "%s。理由：%s", departure, f.WhyUnmet)
 	default:
-		k.Block("small.unmet", "why_unmet", "%s：请写明为什么没有先重新报批、照这一档办理（至少 %d 个字），审批的人会看到。多出的部分还没有买的，请选择「%s」",
+		ch.Block("small.unmet", "why_unmet", "%s：请写明为什么没有先重新报批、照这一档办理（至少 %d 个字），审批的人会看到。多出的部分还没有买的，请选择「%s」",
 			departure, shortestReason, revise.Label)
 	}
 }
 
-func (k *checker) paymentDefaults() map[string]any {
-	return map[string]any{"paid_on": k.Today, "payee": k.form.Supplier}
+func (ch *checker) paymentDefaults() map[string]any {
+	return map[string]any{"paid_on": ch.Today, "payee": ch.form.Supplier}
 }
 
 // checkPayee raises a doubt if somebody other than the supplier is paid, or another purchase has the same invoice.
-func (k *checker) checkPayee() {
-	f := k.form
-	k.Findings = append(k.Findings, purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
-	if k.InvoiceIn != "" {
-		k.Findings = append(k.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, k.InvoiceIn)...)
+func (ch *checker) checkPayee() {
+	f := ch.form
+	ch.Findings = append(ch.Findings, purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
+	if ch.InvoiceIn != "" {
+		ch.Findings = append(ch.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, ch.InvoiceIn)...)
 	}
 }
 
 // shortenAccount keeps only the last four digits of the payee's account, because everybody who sees the case reads its form.
-func (k *checker) shortenAccount() {
+func (ch *checker) shortenAccount() {
 	const kept = 4
-	digits := slices.DeleteFunc([]rune(k.form.Account), func(r rune) bool { return !unicode.IsDigit(r) })
+	digits := slices.DeleteFunc([]rune(ch.form.Account), func(r rune) bool { return !unicode.IsDigit(r) })
 	if len(digits) > kept {
-		k.derived["account"] = string(digits[len(digits)-kept:])
+		ch.derived["account"] = string(digits[len(digits)-kept:])
 	}
 }
 
-func (k *checker) checkPaymentDayAndVoucher() {
-	f := k.form
+func (ch *checker) checkPaymentDayAndVoucher() {
+	f := ch.form
 	switch {
-	case !k.checkPastDay("paid_on", "支付日期", f.PaidOn):
-	case f.PaidOn.Before(f.From) && f.PaidOn.Before(k.Filed):
-		k.Block("small.day", "paid_on", "支付日期早于申请，也早于购买的那天，请照凭证核对")
+	case !ch.checkPastDay("paid_on", "支付日期", f.PaidOn):
+	case f.PaidOn.Before(f.From) && f.PaidOn.Before(ch.Filed):
+		ch.Block("small.day", "paid_on", "支付日期早于申请，也早于购买的那天，请照凭证核对")
 	case f.PaidOn.Before(f.AcceptedOn):
-		k.Warn("small.prepaid", "paid_on", "支付早于%s的验收。确实是先付款的，照实登记", f.AcceptedOn.Long())
+		ch.Warn("small.prepaid", "paid_on", "支付早于%s的验收。确实是先付款的，照实登记", f.AcceptedOn.Long())
 	}
-	k.RequireText("voucher", "凭证号", f.Voucher, 60)
+	ch.RequireText("voucher", "凭证号", f.Voucher, 60)
 	switch {
 	case strings.TrimSpace(f.Voucher) != "" && !strings.ContainsFunc(f.Voucher, unicode.IsDigit):
-		k.Block("small.voucher", "voucher", "“%.60s”里没有编号，请照支付凭证填写", f.Voucher)
-	case k.VoucherIn != "":
-		k.Block("small.voucher_twice", "voucher", "凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, k.VoucherIn)
+		ch.Block("small.voucher", "voucher", "“%.60s”里没有编号，请照支付凭证填写", f.Voucher)
+	case ch.VoucherIn != "":
+		ch.Block("small.voucher_twice", "voucher", "凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, ch.VoucherIn)
 	}
-	k.checkPayee()
-	k.shortenAccount()
-	k.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))
+	ch.checkPayee()
+	ch.shortenAccount()
+	ch.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))
 }

@@ -10,9 +10,9 @@ import (
 
 func TestPayment_KeepsFourDigitsOfTheAccount(t *testing.T) {
 	t.Parallel()
-	k := checker{form: Form{Account: "6222 0000 0012 34（示例银行）"}, derived: map[string]any{}}
-	k.checkPaymentDayAndVoucher()
-	require.Equal(t, "1234", k.derived["account"])
+	ch := checker{form: Form{Account: "6222 0000 0012 34（示例银行）"}, derived: map[string]any{}}
+	ch.checkPaymentDayAndVoucher()
+	require.Equal(t, "1234", ch.derived["account"])
 }
 
 func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {

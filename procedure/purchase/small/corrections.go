@@ -120,9 +120,9 @@ func (i intake) separateLater(ctx context.Context, c *Context, now time.Time) er
 }
 
 // draftNotice returns the part of a published notice that quotes the facts.
-func (f Facts) draftNotice(n procedure.Posted) procedure.Posted {
-	if n.What == NoticeChoice || n.What == NoticeOverrun {
-		return f.DisplayNotice(n.What, n.Until)
+func (f Facts) draftNotice(notice procedure.Posted) procedure.Posted {
+	if notice.What == NoticeChoice || notice.What == NoticeOverrun {
+		return f.DisplayNotice(notice.What, notice.Until)
 	}
 	return f.TerminationNotice()
 }

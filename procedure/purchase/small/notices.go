@@ -39,7 +39,7 @@ func (f Facts) TerminationNotice() procedure.Posted {
 }
 
 // WriteNotice returns the body of a notice: the item, the supplier, the amounts and the reasons given.
-func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
+func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	if err != nil {
 		return procedure.Content{}, err
@@ -51,14 +51,14 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	}
 	row("品目", f.Item)
 	row("供应商", f.Supplier)
-	if n.What == NoticeOverrun {
+	if notice.What == NoticeOverrun {
 		row("原来批准的金额", rules.Yuan(f.Amount)+" 元")
 		row("实际金额", rules.Yuan(f.Final)+" 元")
 		row("超支的原因", f.WhyOver)
 	} else {
 		row("金额", rules.Yuan(f.Amount)+" 元")
 	}
-	if n.What == purchase.NoticeVoid {
+	if notice.What == purchase.NoticeVoid {
 		row("终止的理由", endReason(s))
 		return procedure.Content{Body: body}, nil
 	}
@@ -69,13 +69,13 @@ func (intake) WriteNotice(n procedure.Posted, raw []byte, before []procedure.Eve
 	if f.PassesOverLowest() {
 		row("不选最低报价的理由", f.WhyChosen)
 	}
-	if n.What == NoticeOverrun && f.WhyUnmet != "" {
+	if notice.What == NoticeOverrun && f.WhyUnmet != "" {
 		if strings.Contains(f.Variance, noContract) {
 			body = blocks.Join(body, blocks.Text("按实际金额"+noContract))
 		}
 		row("没有比价、签合同的理由", f.WhyUnmet)
 	}
-	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(n))}, nil
+	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(notice))}, nil
 }
 
 // endReason returns in Chinese, for the termination notice, why a purchase ended early. It never quotes an approver's opinion.

@@ -42,15 +42,15 @@ func (d *definitionCase) object(resident *sim.Client, code string, seen resident
 
 // checkJoined: a joined case has no task and is no complaint.
 func (d *definitionCase) checkJoined() {
-	k := d.Case.Case
-	if k.JoinedTo == "" || !k.State.Open() {
+	c := d.Case.Case
+	if c.JoinedTo == "" || !c.State.Open() {
 		return
 	}
 	if len(d.def.Discreet) > 0 && holds(d.def, d.def.Discreet, d.Form(), nil) {
-		d.Failf("definition.joined", "a complaint is joined to %s", k.JoinedTo)
+		d.Failf("definition.joined", "a complaint is joined to %s", c.JoinedTo)
 	}
 	if slices.ContainsFunc(d.Tasks, func(t cases.TaskView) bool { return t.State == record.TaskOpen }) {
-		d.Failf("definition.joined", "it is joined to %s, and has a task", k.JoinedTo)
+		d.Failf("definition.joined", "it is joined to %s, and has a task", c.JoinedTo)
 	}
 }
 

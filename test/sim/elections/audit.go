@@ -208,12 +208,12 @@ func (a *electionAudit) filed() {
 }
 
 func (a *electionAudit) posted(e procedure.Event) {
-	var n procedure.Posted
-	a.run.Decode(e.Data, &n)
-	text := plainName(n.Text + e.Note)
-	a.checkPublic(n.Title, n.Text+e.Note)
+	var notice procedure.Posted
+	a.run.Decode(e.Data, &notice)
+	text := plainName(notice.Text + e.Note)
+	a.checkPublic(notice.Title, notice.Text+e.Note)
 	var names []string
-	switch n.What {
+	switch notice.What {
 	case "roll":
 		names = []string{fmt.Sprintf("共%d人", a.electorate())}
 	case "nominees", "final", "stood_down", "reprinted":
@@ -248,7 +248,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 	}
 	for _, name := range names {
 		if !strings.Contains(text, plainName(name)) {
-			a.failf("notice."+n.What, "%s does not say %s: %s", n.Title, name, n.Text+e.Note)
+			a.failf("notice."+notice.What, "%s does not say %s: %s", notice.Title, name, notice.Text+e.Note)
 		}
 	}
 }

@@ -232,19 +232,19 @@ func (p *paperPoll) checkBoxes() {
 				p.Failf("box.suspended", "a result is announced while %v is suspended", held)
 			}
 		case procedure.NoticePosted:
-			var n procedure.Posted
-			p.Decode(e.Data, &n)
+			var notice procedure.Posted
+			p.Decode(e.Data, &notice)
 			var words []string
-			if n.What == "result" {
+			if notice.What == "result" {
 				for _, station := range p.stationsWith(p.ballots()[l.counted-1], stageVoidBox) {
 					words = append(words, station+"票箱已作废")
 				}
-			} else if l.owed != nil && n.What == l.owed.stage {
+			} else if l.owed != nil && notice.What == l.owed.stage {
 				words, l.owed = l.owed.words, nil
 			}
 			for _, word := range words {
-				if !strings.Contains(n.Text+e.Note, word) {
-					p.Failf("box.notice", "%s does not say %s: %s", n.Title, word, n.Text+e.Note)
+				if !strings.Contains(notice.Text+e.Note, word) {
+					p.Failf("box.notice", "%s does not say %s: %s", notice.Title, word, notice.Text+e.Note)
 				}
 			}
 		}

@@ -147,11 +147,11 @@ func (m *electionCommunity) isOneOf(w *sim.World, user string, members []string)
 
 // checkVacancy: the notice of a change names who has left, and says how many are left.
 func (m *electionCommunity) checkVacancy(c *sim.Case, e procedure.Event, gone []string) {
-	var n procedure.Posted
-	c.Decode(e.Data, &n)
+	var notice procedure.Posted
+	c.Decode(e.Data, &notice)
 	for _, words := range append(slices.Clone(gone), fmt.Sprintf("现有成员%d人", len(m.members))) {
-		if !strings.Contains(plainName(n.Text+e.Note), plainName(words)) {
-			c.Failf(string(c.Case.Kind)+".notice", "the notice does not say %s: %s", words, n.Text+e.Note)
+		if !strings.Contains(plainName(notice.Text+e.Note), plainName(words)) {
+			c.Failf(string(c.Case.Kind)+".notice", "the notice does not say %s: %s", words, notice.Text+e.Note)
 		}
 	}
 }

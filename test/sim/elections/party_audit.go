@@ -184,13 +184,13 @@ func (a *partyAudit) left(left procedure.Left) {
 func (a *partyAudit) posted(e procedure.Event) {
 	const displayDays = 5 // working days, and so at least as many days
 	c := a.run.Case
-	var n procedure.Posted
-	c.Decode(e.Data, &n)
-	switch n.What {
+	var notice procedure.Posted
+	c.Decode(e.Data, &notice)
+	switch notice.What {
 	case "candidates":
-		a.displayEnd, _ = calendar.ParseDate(n.Until) // none: the next line reports it
-		if (calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem()) || !strings.Contains(n.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
-			c.Failf("party.notice.candidates", "%s are displayed until %q; the candidates are %v", n.Text+e.Note, n.Until, a.form.People)
+		a.displayEnd, _ = calendar.ParseDate(notice.Until) // none: the next line reports it
+		if (calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem()) || !strings.Contains(notice.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
+			c.Failf("party.notice.candidates", "%s are displayed until %q; the candidates are %v", notice.Text+e.Note, notice.Until, a.form.People)
 		}
 	case "result":
 		list, _, _ := strings.Cut(strings.TrimPrefix(plainName(e.Note), "委员："), "；")

@@ -36,11 +36,11 @@ func (p *electionPeriods) read(e procedure.Event) {
 	today := calendar.DateOf(e.At)
 	switch e.Type {
 	case procedure.NoticePosted:
-		var n procedure.Posted
-		p.c.Decode(e.Data, &n)
-		p.posted(n, today)
-		if n.What == "proxies" && strings.HasPrefix(e.Note, "没有人委托") { // no period protects an empty list
-			delete(p.published, n.What)
+		var notice procedure.Posted
+		p.c.Decode(e.Data, &notice)
+		p.posted(notice, today)
+		if notice.What == "proxies" && strings.HasPrefix(e.Note, "没有人委托") { // no period protects an empty list
+			delete(p.published, notice.What)
 		}
 	case procedure.TaskAnswered:
 		var a procedure.Answered
@@ -52,27 +52,27 @@ func (p *electionPeriods) read(e procedure.Event) {
 	}
 }
 
-func (p *electionPeriods) posted(n procedure.Posted, today calendar.Date) {
+func (p *electionPeriods) posted(notice procedure.Posted, today calendar.Date) {
 	if p.published == nil {
 		p.published, p.windows = map[string]calendar.Date{}, map[string]calendar.Date{}
 	}
-	p.published[n.What] = today
-	dates := sim.DatesInNotice(n.Text)
+	p.published[notice.What] = today
+	dates := sim.DatesInNotice(notice.Text)
 	if len(dates) == 0 {
 		return
 	}
-	switch n.What {
+	switch notice.What {
 	case "day", "new_day", "again":
-		p.day, p.repeated = dates[0], n.What == "again"
+		p.day, p.repeated = dates[0], notice.What == "again"
 		if p.day.Before(today) {
-			p.c.Failf("election.day.past", "%s announces %s on %s", n.Title, p.day, today)
+			p.c.Failf("election.day.past", "%s announces %s on %s", notice.Title, p.day, today)
 		}
 	case "place":
 		p.placeFor = dates[0]
 	case "registration", "nomination":
-		p.windows[map[string]string{"registration": "roll", "nomination": "vetting"}[n.What]] = dates[1]
+		p.windows[map[string]string{"registration": "roll", "nomination": "vetting"}[notice.What]] = dates[1]
 		if dates[0].Before(today) {
-			p.c.Failf("election.window.past."+n.What, "%s announces on %s a window from %s to %s", n.Title, today, dates[0], dates[1])
+			p.c.Failf("election.window.past."+notice.What, "%s announces on %s a window from %s to %s", notice.Title, today, dates[0], dates[1])
 		}
 	case "roll":
 		p.rollFor, p.windows["decision"] = p.day, dates[0]

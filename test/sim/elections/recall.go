@@ -160,18 +160,18 @@ func (r *recallRun) check() {
 }
 
 func (r *recallRun) posted(e procedure.Event) {
-	var n procedure.Posted
-	r.Decode(e.Data, &n)
+	var notice procedure.Posted
+	r.Decode(e.Data, &notice)
 	m, f := r.community, r.form()
-	switch n.What {
+	switch notice.What {
 	case "vote":
 		r.voters = cmp.Or(r.doubted, m.rolls[m.mode], f.Voters)
 		if f.Mode != m.mode || f.Voters != r.voters {
 			r.Failf("recall.electorate", "%d of %s are called to vote; the committee was elected by %s, and the last roll has %d", f.Voters, f.Mode, m.mode, r.voters)
 		}
-		r.announced = sim.DatesInNotice(n.Text)[0]
+		r.announced = sim.DatesInNotice(notice.Text)[0]
 	case "again":
-		r.announced = sim.DatesInNotice(n.Text)[0]
+		r.announced = sim.DatesInNotice(notice.Text)[0]
 	case "change":
 		m.checkVacancy(r.Case, e, r.recalled)
 	}

@@ -143,12 +143,12 @@ func driveRuling(c *sim.Case) sim.Driver {
 			if e.Type != procedure.NoticePosted {
 				continue
 			}
-			var n procedure.Posted
-			c.Decode(e.Data, &n)
-			if strings.Contains(n.Title+n.Text+e.Note, complainant) {
-				c.Failf("ruling.private", "the notice %s names the complainant", n.Title)
+			var notice procedure.Posted
+			c.Decode(e.Data, &notice)
+			if strings.Contains(notice.Title+notice.Text+e.Note, complainant) {
+				c.Failf("ruling.private", "the notice %s names the complainant", notice.Title)
 			}
-			switch n.What {
+			switch notice.What {
 			case "annulled":
 				checkUnseated(c, form())
 			case "postponed":

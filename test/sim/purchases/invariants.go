@@ -124,9 +124,9 @@ func (p *purchaseRun) checkPreparation() {
 
 // posted holds a notice against what has happened.
 func (p *purchaseRun) posted(what string, e cases.EventView) {
-	var n procedure.Posted
-	p.Decode(e.Data, &n)
-	text, must := n.Text+e.Note, []string{}
+	var notice procedure.Posted
+	p.Decode(e.Data, &notice)
+	text, must := notice.Text+e.Note, []string{}
 	var place int
 	if _, err := fmt.Sscanf(what, "result-%d", &place); err == nil {
 		p.checkAward(place, text)

@@ -53,143 +53,143 @@ var stageChecks = map[string]struct {
 
 // Check validates a form at a stage; the empty stage is the filing.
 func Check(f Form, stage string, c Context) (result procedure.Check) {
-	k := checker{Context: c, form: f}
+	ch := checker{Context: c, form: f}
 	at := stageChecks[stage]
 	if at.check != nil {
-		at.check(&k)
+		at.check(&ch)
 	}
 	if at.propose != nil {
-		result.Proposed = at.propose(&k)
+		result.Proposed = at.propose(&ch)
 	}
 	if stage == Acceptance.Name && purchase.CountRefused(f.Checked) > 0 {
 		result.Next = "下一步：验收整改；不能整改的，结算时核减。"
 	}
-	result.Findings, result.Derived = k.Findings, k.derived
+	result.Findings, result.Derived = ch.Findings, ch.derived
 	return result
 }
 
 // checkFiling blocks a project whose call or rank does not exist, or whose grant is not positive or exceeds the amount asked for.
-func (k *checker) checkFiling() {
-	if k.Call == nil {
-		k.Block("project.call", "call", "没有找到这个编号的公益创投")
+func (ch *checker) checkFiling() {
+	if ch.Call == nil {
+		ch.Block("project.call", "call", "没有找到这个编号的公益创投")
 		return
 	}
-	if p, there := k.Call.ProposalAt(k.form.Place); !there || k.form.Fen < 1 || k.form.Fen > p.Price {
-		k.Block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", k.form.Place)
+	if p, there := ch.Call.ProposalAt(ch.form.Place); !there || ch.form.Fen < 1 || ch.form.Fen > p.Price {
+		ch.Block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", ch.form.Place)
 	}
 }
 
 // agreementDefaults returns suggested communities, dates and instalments by form field, or nil once a start date is entered.
-func (k *checker) agreementDefaults() map[string]any {
-	if k.Call == nil || !k.form.From.IsZero() {
+func (ch *checker) agreementDefaults() map[string]any {
+	if ch.Call == nil || !ch.form.From.IsZero() {
 		return nil
 	}
-	first, second, rest := splitInstalments(k.form.Fen, k.Pack)
-	from, until := calendar.Later(k.Call.From, k.Today), k.Call.Until
+	first, second, rest := splitInstalments(ch.form.Fen, ch.Pack)
+	from, until := calendar.Later(ch.Call.From, ch.Today), ch.Call.Until
 	if !until.After(from.AddDays(1)) { // the announced term has passed: its length stays
-		until = from.AddDays(k.Call.From.DaysUntil(until))
+		until = from.AddDays(ch.Call.From.DaysUntil(until))
 	}
-	return map[string]any{"communities": k.Call.Communities(), "from": from, "until": until, "mid": from.AddDays(from.DaysUntil(until) / 2),
+	return map[string]any{"communities": ch.Call.Communities(), "from": from, "until": until, "mid": from.AddDays(from.DaysUntil(until) / 2),
 		"first": first, "second": second, "rest": rest}
 }
 
 // checkAgreement checks the agreement's communities and dates, that the instalments add up to the grant, and that the last is not 0.
-func (k *checker) checkAgreement() {
-	f := k.form
-	if len(f.Communities) == 0 || (k.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(k.Call.Communities(), c) })) {
-		k.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
+func (ch *checker) checkAgreement() {
+	f := ch.form
+	if len(f.Communities) == 0 || (ch.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(ch.Call.Communities(), c) })) {
+		ch.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
 	}
-	signed := cmp.Or(f.SignedOn, k.Today)
-	if signed.Before(k.Granted) || signed.After(k.Today) {
-		k.Block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", k.Granted.Long())
+	signed := cmp.Or(f.SignedOn, ch.Today)
+	if signed.Before(ch.Granted) || signed.After(ch.Today) {
+		ch.Block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", ch.Granted.Long())
 	}
-	switch most := int(k.Pack.Figures["project_term"].Value); {
+	switch most := int(ch.Pack.Figures["project_term"].Value); {
 	case f.From.IsZero() || f.Until.IsZero():
-		purchasing.RequireTerm(&k.Findings, "项目", f.From, f.Until)
-	case f.Until.Before(f.From) || f.Until.Before(k.Today):
-		k.Block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
+		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
+	case f.Until.Before(f.From) || f.Until.Before(ch.Today):
+		ch.Block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
 	case f.From.Before(signed):
-		k.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
+		ch.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
-		k.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), k.Pack.Local.Cite("project_term"))
-	case f.From.After(k.Today.AddMonths(most)):
-		k.Block("grant.term", "from", "项目开始的日期太远，最迟%s", k.Today.AddMonths(most).Long())
+		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
+	case f.From.After(ch.Today.AddMonths(most)):
+		ch.Block("grant.term", "from", "项目开始的日期太远，最迟%s", ch.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
-		k.Block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
-	case k.Call != nil && f.Until.After(k.Call.Until):
-		k.Warn("project.term_later", "until", "征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", k.Call.Until.Long())
+		ch.Block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
+	case ch.Call != nil && f.Until.After(ch.Call.Until):
+		ch.Warn("project.term_later", "until", "征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", ch.Call.Until.Long())
 	}
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
-		k.Block("project.sum", "rest", "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
+		ch.Block("project.sum", "rest", "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
 	case f.Rest == 0:
-		k.Block("project.sum", "rest", "须留出尾款，验收以后再付")
+		ch.Block("project.sum", "rest", "须留出尾款，验收以后再付")
 	}
 }
 
 // acceptanceDefaults returns the contract ledger's verdicts and participant counts by form field, or nil if the form has verdicts.
-func (k *checker) acceptanceDefaults() map[string]any {
-	if len(k.form.Checked) > 0 || len(k.Accepted) == 0 {
+func (ch *checker) acceptanceDefaults() map[string]any {
+	if len(ch.form.Checked) > 0 || len(ch.Accepted) == 0 {
 		return nil
 	}
-	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
+	return map[string]any{"checked": ch.Accepted, "heard": ch.Heard, "satisfied": ch.Satisfied}
 }
 
 // checkAcceptance checks that every item has the ledger's verdict, and that users of the service took part.
-func (k *checker) checkAcceptance() {
-	f := k.form
+func (ch *checker) checkAcceptance() {
+	f := ch.form
 	if len(f.Checked) == 0 {
-		k.Block("form.required", "checked", "请按协议逐项填写验收结果")
+		ch.Block("form.required", "checked", "请按协议逐项填写验收结果")
 	}
 	seen := map[string]bool{}
 	for i, c := range f.Checked {
 		name := strings.TrimSpace(c.Item)
 		switch {
 		case name == "" || seen[name]:
-			k.Block("project.item", "checked", "第 %d 项没有写名称，或者写了两次", i+1)
+			ch.Block("project.item", "checked", "第 %d 项没有写名称，或者写了两次", i+1)
 		case !c.Passed && strings.TrimSpace(c.Note) == "":
-			k.Block("project.item", "checked", "“%s”不合格，请写明原因", name)
+			ch.Block("project.item", "checked", "“%s”不合格，请写明原因", name)
 		}
 		seen[name] = true
 	}
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
-		k.Block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
+		ch.Block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
 	}
-	if len(k.Accepted) > 0 && !slices.Equal(f.Checked, k.Accepted) {
-		k.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(k.Accepted), "；"))
+	if len(ch.Accepted) > 0 && !slices.Equal(f.Checked, ch.Accepted) {
+		ch.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(ch.Accepted), "；"))
 	}
-	isSum := f.Heard == k.HeardInAll && f.Satisfied == k.SatisfiedInAll
-	if k.Heard > 0 && !isSum && (f.Heard != k.Heard || f.Satisfied != k.Satisfied) {
-		k.Block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", k.Heard, k.Satisfied)
+	isSum := f.Heard == ch.HeardInAll && f.Satisfied == ch.SatisfiedInAll
+	if ch.Heard > 0 && !isSum && (f.Heard != ch.Heard || f.Satisfied != ch.Satisfied) {
+		ch.Block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", ch.Heard, ch.Satisfied)
 	}
 	if refused := purchase.CountRefused(f.Checked); refused > 0 {
-		k.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
+		ch.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
 	}
 }
 
 // settlementDefaults returns the ledger's recognised expenses as the suggested value of the field spent, or nil if it is filled in.
-func (k *checker) settlementDefaults() map[string]any {
-	if k.form.Spent != nil || k.Spent == nil {
+func (ch *checker) settlementDefaults() map[string]any {
+	if ch.form.Spent != nil || ch.Spent == nil {
 		return nil
 	}
-	return map[string]any{"spent": *k.Spent}
+	return map[string]any{"spent": *ch.Spent}
 }
 
 // checkSettlement checks the recognised expenses, and states the amount still to be paid or refunded.
-func (k *checker) checkSettlement() {
-	f := k.form
+func (ch *checker) checkSettlement() {
+	f := ch.form
 	switch {
 	case f.Spent == nil:
-		k.Block("form.required", "spent", "请填写认定的支出，没有支出的填 0")
+		ch.Block("form.required", "spent", "请填写认定的支出，没有支出的填 0")
 	case *f.Spent < 0 || *f.Spent > f.Fen:
-		k.Block("project.spent", "spent", "认定的支出须在 0 至资助金额 %s 元之间", rules.Yuan(f.Fen))
-	case k.Spent != nil && *k.Spent != *f.Spent:
-		k.Block("project.spent", "spent", "合同里登记的结算认定支出 %s 元，两处须相同", rules.Yuan(*k.Spent))
-	case *f.Spent > k.Paid:
-		k.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元", rules.Yuan(k.Paid), rules.Yuan(*f.Spent-k.Paid))
-	case *f.Spent < k.Paid:
-		k.Warn("project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元", rules.Yuan(k.Paid), rules.Yuan(k.Paid-*f.Spent))
+		ch.Block("project.spent", "spent", "认定的支出须在 0 至资助金额 %s 元之间", rules.Yuan(f.Fen))
+	case ch.Spent != nil && *ch.Spent != *f.Spent:
+		ch.Block("project.spent", "spent", "合同里登记的结算认定支出 %s 元，两处须相同", rules.Yuan(*ch.Spent))
+	case *f.Spent > ch.Paid:
+		ch.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元", rules.Yuan(ch.Paid), rules.Yuan(*f.Spent-ch.Paid))
+	case *f.Spent < ch.Paid:
+		ch.Warn("project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元", rules.Yuan(ch.Paid), rules.Yuan(ch.Paid-*f.Spent))
 	default:
-		k.Fine("project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
+		ch.Fine("project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
 	}
 }

@@ -29,19 +29,19 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 }
 
 // restatementDefaults returns the ledger's current verdicts and participant counts by form field, or nil before an acceptance.
-func (k *checker) restatementDefaults() map[string]any {
-	if !k.Assessed || len(k.Accepted) == 0 {
+func (ch *checker) restatementDefaults() map[string]any {
+	if !ch.Assessed || len(ch.Accepted) == 0 {
 		return nil
 	}
-	return map[string]any{"checked": k.Accepted, "heard": k.Heard, "satisfied": k.Satisfied}
+	return map[string]any{"checked": ch.Accepted, "heard": ch.Heard, "satisfied": ch.Satisfied}
 }
 
 // deriveRestatement copies the ledger's acceptance and, after the settlement, its expenses into the form.
-func (k *checker) deriveRestatement() {
-	k.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
-	maps.Copy(k.derived, k.restatementDefaults())
-	if k.form.Spent != nil && k.Spent != nil {
-		k.derived["spent"] = *k.Spent
+func (ch *checker) deriveRestatement() {
+	ch.derived = map[string]any{"checked": nil, "heard": nil, "satisfied": nil}
+	maps.Copy(ch.derived, ch.restatementDefaults())
+	if ch.form.Spent != nil && ch.Spent != nil {
+		ch.derived["spent"] = *ch.Spent
 	}
 }
 
